@@ -44,7 +44,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.language.syntax import ast
-from tlaverify.models.systems.premises import TheoremCase, has_steps, split_cases
+from tlaverify.models.systems.premises import TheoremCase, has_steps, is_falsehood, split_cases
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.systems.verification_conditions import initiation
@@ -163,28 +163,43 @@ def read_own_premise(theorem: TheoremUnit) -> Sequent:
     r"""Build ``ASSUME what the theorem takes for granted PROVE FALSE``, with the NEW symbols of its proof.
 
     ``\A x \in S : P => Q`` is read as ``ASSUME NEW x \in S, P PROVE Q``.  Of several cases, one must be
-    possible.  Temporal antecedents are left to ``systems.premises``.  A proof by contradiction takes nothing
-    for granted.
+    possible; ``read_premise_of_part`` has each by itself.  Temporal antecedents are left to
+    ``systems.premises``.  A proof by contradiction takes nothing for granted.
     """
-    statement = theorem.opened
-    sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
+    sequent = _as_sequent(theorem)
     absurd = builtin("FALSE")
-    if sequent.goal == absurd:
-        return Sequent((), absurd)
     definitions = theorem.inner.definitions
+    if is_falsehood(sequent.goal, definitions):
+        return Sequent((), absurd)
     is_bare = not any(isinstance(element, Term) for element in sequent.context)
     # ``split_cases`` opens the definition of a goal only if nothing is assumed.
     cases = split_cases(Sequent((), sequent.goal), definitions if is_bare else {})
-    if (
-        sequent.boxed
-        or _is_law_of_logic(sequent.goal)
-        or any(case.is_refutation or not case.antecedents for case in cases)
-    ):
+    refutes = any(case.is_refutation or is_falsehood(case.goal, definitions) for case in cases)
+    if sequent.boxed or refutes or _is_law_of_logic(sequent.goal) or not all(c.antecedents for c in cases):
         return replace(sequent, goal=absurd)
     plain = [_list_plain_premises(case, definitions) for case in cases]
     stated = plain[0] if len(plain) == 1 else [disjunction([conjunction(parts) for parts in plain])]
     symbols = dict.fromkeys(symbol for case in cases for symbol in case.symbols)
     return Sequent((*sequent.context, *map(New, symbols), *stated), absurd)
+
+
+def read_premise_of_part(theorem: TheoremUnit, part: TheoremCase, own: Sequent) -> Sequent | None:
+    """The same for one part; None if an example of ``own``, the premise of the whole theorem, suffices."""
+    sequent = _as_sequent(theorem)
+    if part.is_refutation or _is_law_of_logic(sequent.goal):
+        return None
+    plain = _list_plain_premises(part, theorem.inner.definitions)
+    known = {one for formula in _assumptions(own) if isinstance(formula, Term) for one in conjuncts(formula)}
+    known |= {one for one, bound in part.goal_bounds.items() if _is_harmless(New(bound.symbol, bound.domain))}
+    if known.issuperset(plain):
+        return None
+    rules = (element for element in sequent.context if isinstance(element, Sequent))
+    return Sequent((*map(New, part.symbols), *rules, *plain), builtin("FALSE"))
+
+
+def _as_sequent(theorem: TheoremUnit) -> Sequent:
+    statement = theorem.opened
+    return statement if isinstance(statement, Sequent) else Sequent((), statement)
 
 
 def _is_law_of_logic(goal: Term) -> bool:
@@ -209,10 +224,8 @@ def has_own_premise(premise: Sequent) -> bool:
     return not all(map(_is_harmless, premise.context))
 
 
-def context_of_case(theorem: TheoremUnit, name: str, assumed: Sequence[FactEntry]) -> Obligation:
-    """Build ``assumptions, the theorem's own premise |- FALSE``, in which all definitions are visible."""
-    premise = read_own_premise(theorem)
-    around = context_of_module(theorem, name, assumed)
+def context_of_case(theorem: TheoremUnit, around: Obligation, premise: Sequent) -> Obligation:
+    """Add a premise of the theorem to its ``context_of_module``.  All definitions are visible."""
     definitions = theorem.inner.definitions
     own = [assume(formula, definitions, "", theorem.place) for formula in _assumptions(premise)]
     declared = (*around.declared, *(new.symbol for new in premise.context if isinstance(new, New)))
@@ -304,7 +317,7 @@ def _start(place: Place) -> tuple[int, int]:
 def _outermost(theorem: TheoremUnit, obligation: Obligation) -> Place | None:
     """The location of the outermost local assumption around the obligation; None if there is none."""
     statement = theorem.opened
-    if isinstance(statement, Sequent) and is_builtin(statement.goal, "FALSE"):
+    if isinstance(statement, Sequent) and is_falsehood(statement.goal, theorem.inner.definitions):
         return theorem.place
     proof = theorem.node.proof
     for name in obligation.step.split("!")[2:]:

@@ -2,6 +2,9 @@ r"""Read what a theorem takes for granted, however it is written.
 
 ``ASSUME NEW k \in Nat PROVE (Sizes /\ Spec(k) => []P) /\ (Spec(0) => []Q)`` has two cases.  The first has the
 premises ``k \in Nat``, ``Sizes`` and ``Spec(k)``, and the goal ``[]P``.
+
+The goal of a case may have further premises, in its conjuncts or its definitions.  They give its *parts*.
+With ``Live == (A => B) /\ C``, the case ``Spec => Live`` has one part with Spec and A, and one with Spec.
 """
 
 from collections import Counter
@@ -31,6 +34,7 @@ from tlaverify.kernel.term import (
     conjunction,
     disjunction,
     is_builtin,
+    is_builtin_of,
     negation,
     ref,
 )
@@ -43,6 +47,8 @@ from tlaverify.obligations.context import ContextFact
 
 _MAX_CASES: Final = 64
 """Each disjunction among the premises doubles their number."""
+_WITNESS: Final = "witness"
+"""The scope of the symbols that stand for bound variables."""
 
 
 class TheoremCase(Struct, frozen=True):
@@ -90,18 +96,40 @@ def split_cases(statement: Term | Sequent, definitions: Definitions) -> list[The
     return [*islice(cases, _MAX_CASES)]
 
 
+def split_parts(case: TheoremCase, definitions: Definitions) -> list[TheoremCase]:
+    """The parts of a case.  Unlike the case itself, a part may well be impossible on purpose."""
+    return [*islice(_Splitter(definitions, enters_claim=True).split_goal(case), _MAX_CASES)]
+
+
+def is_falsehood(formula: Term, definitions: Definitions) -> bool:
+    """Whether it is a way to write FALSE, such as ``~TRUE`` or a name for that."""
+    return _read_truth(formula, definitions) is False
+
+
+def _read_truth(formula: Term, definitions: Definitions) -> bool | None:
+    inner = unfold_head(formula, definitions)
+    if is_builtin(inner, "~"):
+        denied = _read_truth(inner.args[0], definitions)
+        return None if denied is None else not denied
+    return is_builtin(inner, "TRUE") if is_builtin_of(inner, ("TRUE", "FALSE")) else None
+
+
 class _Splitter:
-    def __init__(self, definitions: Definitions) -> None:
+    """enters_claim: whether to split the property that is claimed, too."""
+
+    def __init__(self, definitions: Definitions, enters_claim: bool = False) -> None:
         self._definitions: Final = definitions
-        self._numbers: Final = count()
+        self._enters_claim: Final = enters_claim
 
     def split_goal(self, case: TheoremCase) -> Iterator[TheoremCase]:
         is_temporal = self._is_temporal(case.goal)
         goal = self._open_goal(case)
-        if is_universal(goal):
+        if is_falsehood(case.goal, self._definitions):
+            yield replace(case, goal=builtin("FALSE"))
+        elif is_universal(goal):
             opened, body = self._open(case, goal)
             yield from self.split_goal(replace(opened, goal=body))
-        elif is_builtin(goal, "/\\") and (is_temporal or not case.premises):
+        elif is_builtin(goal, "/\\") and (self._enters_claim or is_temporal or not case.premises):
             for part in goal.args:
                 yield from self.split_goal(replace(case, goal=part))
         elif sides := self._read_implication(goal):
@@ -114,15 +142,16 @@ class _Splitter:
     def _open_goal(self, case: TheoremCase) -> Term:
         """Expand the goal's definition, unless it is the property that is claimed.
 
-        The implications inside the Inv of ``Init => Inv``, or the Live of ``Spec => Live``, may well be idle.
-        Only a condition on the constants is still a premise there.
+        The Inv of ``Init => Inv`` has no parts either: its implications are meant for other states, too.
         """
         inner = unfold_head(case.goal, self._definitions)
-        awaits_specification = self._is_temporal(inner) and not any(map(self._has_steps, case.premises))
-        if awaits_specification or not case.premises:
-            return inner
-        is_guarded = is_builtin(inner, "=>") and level_of(inner.args[0], self._definitions) is Level.CONSTANT
-        return inner if is_guarded and self._is_temporal(inner) else case.goal
+        if self._is_temporal(inner):
+            is_claim = not self._enters_claim and any(map(self._has_steps, case.premises))
+        elif self._enters_claim:
+            is_claim = any(level_of(one, self._definitions) > Level.CONSTANT for one in case.premises)
+        else:
+            is_claim = bool(case.premises)
+        return case.goal if is_claim else inner
 
     def _read_implication(self, goal: Term) -> tuple[Term, Term] | None:
         r"""The sides of ``A => B``.  A temporal one may also be written ``~A \/ B`` or ``~(A /\ ~B)``."""
@@ -160,8 +189,10 @@ class _Splitter:
         yield replace(case, premises=(*case.premises, *parts))
 
     def _open(self, case: TheoremCase, quantified: Bind) -> tuple[TheoremCase, Term]:
+        numbers = count(sum(symbol.scope == _WITNESS for symbol in case.symbols))
+
         def declare(variable: Symbol) -> Symbol:
-            return Symbol(f"{variable.name}!{next(self._numbers)}", Kind.CONSTANT, scope="witness")
+            return Symbol(f"{variable.name}!{next(numbers)}", Kind.CONSTANT, scope=_WITNESS)
 
         bounds, body = open_bind(quantified, declare)
         symbols = (*case.symbols, *(bound.symbol for bound in bounds))

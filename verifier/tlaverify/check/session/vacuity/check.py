@@ -97,11 +97,11 @@ class VacuityCheck:
 
         def check() -> Findings:
             own = without_axioms(context)
-            if self._examples.find(own, None) or self._examples.find_large(own, None):
-                return ()
             # The facts of its proof have had their search for a contradiction, so a long one is not repeated.
-            facts = ConstantsCheck(own, None, (), self._examples, self._refuter, is_brief=True)
-            return tuple(filter(None, [facts.check_facts()]))
+            found = ConstantsCheck(own, None, (), self._examples, self._refuter, is_brief=True).check_facts()
+            if found is None or (not found.is_evidence and self._examples.find_large(own, None)):
+                return ()
+            return (found,)
 
         return self._recall(("case", _list_statements(context)), check)
 

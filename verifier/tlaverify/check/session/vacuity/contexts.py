@@ -194,12 +194,12 @@ class _ModuleCheck:
             if own is not None and own.contradictory:
                 found[name] = [_object_to_facts(contexts[name], own.contradictory)]
             elif name in self._units and name not in theorem.omitted and name not in self._settled:
-                needs_example = not (own and own.has_example) and is_proved(theorem, self._run.proved)
                 premises[name] = read_premise(
                     *self._units[name],
                     self._rests_on[name],
                     is_lemma=name in lemmas,
-                    needs_example=needs_example,
+                    is_proved=is_proved(theorem, self._run.proved),
+                    has_example=own is not None and own.has_example,
                 )
         if not premises:
             return found
@@ -317,7 +317,7 @@ def check_proof(
         return absurd, (_object_to_facts(context, absurd).diagnostic,)
     cited = {fact.place for o in obligations for fact in o.rests_on}
     assumed = inherited or [fact for fact in in_scope if fact.place in cited]
-    premise = read_premise(info, theorem, assumed, is_lemma=is_lemma, needs_example=True)
+    premise = read_premise(info, theorem, assumed, is_lemma=is_lemma)
     work = max((r.work for r in results), default=0.0)
     objections = examine_premises({name: premise}, options, pool, work)[name]
     blamed = tuple(fact for one in objections if one.found.is_evidence for fact in one.found.facts)

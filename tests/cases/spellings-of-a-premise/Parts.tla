@@ -1,0 +1,44 @@
+---- MODULE Parts ----
+EXTENDS Integers, TLAPS
+CONSTANT N
+VARIABLE x
+Init == x = 0
+BadInit == x = 0 /\ x = 1
+Next == x' = x + 1
+Spec == Init /\ [][Next]_x
+Inv == x \in Nat
+One == x = 1
+LEMMA Safe == Spec => []Inv
+<1>1. Init => Inv BY DEF Init, Inv
+<1>2. Inv /\ [Next]_x => Inv' BY DEF Inv, Next
+<1> QED BY <1>1, <1>2, PTL DEF Spec
+
+IfOne == []One => []Inv
+IfInit == []Init => []Inv
+Both == IfInit /\ IfOne
+THEOREM Named == Spec => IfOne BY Safe, PTL DEF IfOne
+THEOREM Conjunct == Spec => Both BY Safe, PTL DEF Both, IfOne, IfInit
+THEOREM GoodNamed == Spec => IfInit BY Safe, PTL DEF IfInit
+
+THEOREM Halves == (BadInit => Inv) /\ (Inv /\ [Next]_x => Inv') BY DEF BadInit, Inv, Next
+THEOREM GoodHalves == (Init => Inv) /\ (Inv /\ [Next]_x => Inv') BY DEF Init, Inv, Next
+
+None == {n \in Nat : n < 0}
+Seven == {n \in Nat : n > 6 /\ n < 8}
+THEOREM Domain == \A n \in None : n = 7 BY DEF None
+THEOREM GoodDomain == \A n \in Seven : n = 7 BY DEF Seven
+
+Goal == N < 0 => N = 7
+Other == N < 1 => N = 0
+LEMMA Same == ASSUME N \in Nat PROVE Goal BY DEF Goal
+THEOREM Hidden == ASSUME N \in Nat PROVE Goal BY Same
+THEOREM GoodHidden == ASSUME N \in Nat PROVE Other BY DEF Other
+
+Later == One => x > 0
+THEOREM GoodIdle == Init => Later BY DEF Init, Later, One
+
+Absurd == FALSE
+LEMMA GoodDenial == ASSUME N \in Nat, N < 0 PROVE ~TRUE OBVIOUS
+LEMMA GoodName == BadInit => Absurd BY DEF BadInit
+LEMMA GoodAssumedName == ASSUME N \in Nat PROVE N < 0 => Absurd OBVIOUS
+====
