@@ -103,7 +103,7 @@ class CheckResult:
     def transcribe(self, made: Circumstances, texts: Mapping[str, str]) -> Transcript:
         """All that a report says of the proofs and models.  ``texts`` are the sources to show, by path."""
         return replace(
-            transcribe(self.run, made, goals(self.project.modules), texts),
+            transcribe(self.run, made, goals((*self.project.cited, *self.project.modules)), texts),
             unread=self.project.unread,
             diagnostics=self.diagnostics,
             advice=self.advice,

@@ -4,16 +4,38 @@ from collections.abc import Sequence
 from typing import Final
 
 from tlaverify.check.audit.dependencies import OpenFact
-from tlaverify.check.session.outcome.transcript import CheckedObligation, CheckedTheorem, Transcript
+from tlaverify.check.session.outcome.transcript import (
+    CheckedModule,
+    CheckedObligation,
+    CheckedTheorem,
+    Transcript,
+)
 from tlaverify.check.session.suggestions import check_fact, explain_failure, explain_in_full
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import cut_text
 
 
 def failures(transcript: Transcript) -> list[Diagnostic]:
-    """A diagnostic for each unproved obligation, and for each theorem that depends on one, in order."""
-    diagnostics = [*(*map(failure, t.obligations), conditional_diagnostic(t)) for t in transcript.theorems]
+    """A diagnostic for each unproved obligation, and for each theorem that depends on one, in order.
+
+    The obligations that a stopped run has not finished get one for each module.
+    """
+    diagnostics: list[Diagnostic | None] = []
+    for theorem in transcript.theorems:
+        diagnostics += (failure(o) for o in theorem.obligations if not o.is_unfinished)
+        diagnostics.append(conditional_diagnostic(theorem))
+    diagnostics += map(unfinished_diagnostic, transcript.modules)
     return [d for d in diagnostics if d is not None]
+
+
+def unfinished_diagnostic(module: CheckedModule) -> Diagnostic | None:
+    """The error at the first obligation that a stopped run has not finished; None if there is none."""
+    left = [o for theorem in module.theorems for o in theorem.obligations if o.is_unfinished]
+    if not left:
+        return None
+    message = f"the run was stopped with {plural(len(left), 'obligation')} of {module.name} unfinished"
+    return Diagnostic("unproved", message, (Annotation(left[0].place, left[0].where),))
 
 
 def qualified_passes(transcript: Transcript) -> list[Diagnostic]:

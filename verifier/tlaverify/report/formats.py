@@ -35,6 +35,9 @@ def document(
 
     Raises ValueError for an unknown format.
     """
+    selected = run
+    if name not in ("json", "jsonl"):  # these keep the cited theorems apart
+        run = run.with_cited()
     match name:
         case "json":
             return to_json(run_document(run, sequents).as_object())
@@ -53,7 +56,11 @@ def document(
         case "html" if picture is not None:
             return behaviour_page(run, picture)
         case "html":
-            return to_html(run, {name: "\n".join(sequent_lines(o)) for name, o in sequents().items()}, graph)
+            # The cited theorems may be far more than the selected ones, and a statement takes long to print.
+            failed = (o for o in run.obligations if o.verdict != "proved" and not o.is_unfinished)
+            shown = {o.id for o in (*selected.obligations, *failed)}
+            texts = {name: "\n".join(sequent_lines(o)) for name, o in sequents().items() if name in shown}
+            return to_html(run, texts, graph)
     raise ValueError(f"there is no format {name!r}")
 
 

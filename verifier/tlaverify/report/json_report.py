@@ -6,6 +6,7 @@ As JSON Lines, it has one object for each obligation as soon as its verdict is k
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cache
 from typing import Annotated, Literal, TypedDict
 
 from msgspec import Struct
@@ -21,19 +22,16 @@ from tlaverify.check.session.outcome.transcript import (
     Sequents,
     Transcript,
 )
-from tlaverify.check.session.run import STOPPED
 from tlaverify.check.session.suggestions import find_proof
 from tlaverify.explain.render.json_types import CounterexampleObject
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.structs import replace
 from tlaverify.report.confirmed import ConfirmedProofs, TestedTheorems, count_confirmed, count_tested
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.failures import failures
 from tlaverify.report.serialise import INLINE, OPTIONAL, if_unanswered, serialise
-from tlaverify.solvers.schedule.result import Parts
+from tlaverify.solvers.schedule.result import STOPPED, Parts
 lazy from tlaverify.report.sequent import sequent_formula
-
-_UNANSWERED = {INTERRUPTED: INTERRUPTED, "cancelled": INTERRUPTED, STOPPED: STOPPED}
-"""The reasons of unknown obligations that no solver has finished."""
 
 type Verdicts = Literal["proved", "refuted", "unknown", "omitted", "error"]
 type VerdictWord = Annotated[str, Verdicts]
@@ -142,6 +140,14 @@ class SummaryJson:
     tested: TestedTheorems | None = field(metadata=OPTIONAL)
 
 
+class CitedJson(Struct, frozen=True):
+    """The theorems that were not selected, but on which the selected ones rest."""
+
+    summary: SummaryJson
+    open_steps: Sequence[OpenStepJson]
+    modules: Sequence[ModuleJson]
+
+
 class CircumstancesJson(Struct, frozen=True):
     """How the run came about.  ``digest`` is that of the texts of all modules."""
 
@@ -175,6 +181,7 @@ class ModelCheckJson(Struct, frozen=True):
 class RunJson:
     """The verdicts of the proofs and models.
 
+    cited           absent if all cited theorems are selected.
     model_checks    absent if no model is selected.
     model_coverage  by the path of the configuration; absent if no model is selected.
     """
@@ -184,6 +191,7 @@ class RunJson:
     summary: SummaryJson
     open_steps: Sequence[OpenStepJson]
     modules: Sequence[ModuleJson]
+    cited: CitedJson | None = field(metadata=OPTIONAL)
     model_checks: Sequence[ModelCheckJson] | None = field(metadata=OPTIONAL)
     model_coverage: Mapping[str, Sequence[ActionRow]] | None = field(metadata=OPTIONAL)
 
@@ -195,12 +203,14 @@ def run_document(run: Transcript, sequents: Sequents = dict, with_proved: bool =
     with_proved  whether to list the proved steps and obligations; otherwise they are only counted.
     """
     made = run.made
+    sequents = cache(sequents)
     body = RunJson(
         selected="partial" if run.partial else "all",
         run=CircumstancesJson(made.version, made.command, made.began, made.exit, run.digest),
         summary=_describe_summary(run),
         open_steps=_describe_open_steps(run, sequents),
         modules=[_describe_module(module, with_proved) for module in run.modules],
+        cited=_describe_cited(run, sequents, with_proved),
         model_checks=_describe_model_checks(run) if run.models else None,
         model_coverage={table.title: table.coverage for table in run.models} or None,
     )
@@ -222,13 +232,22 @@ def _not_checked(run: Transcript) -> Iterator[tuple[str, str]]:
     yield from run.unread
     for table in run.models:
         yield from ((f"{table.title}:{row.name}", row.summary) for row in table.rows if row.effect == "open")
-    yield from ((o.id, _UNANSWERED[o.reason]) for o in run.obligations if o.reason in _UNANSWERED)
+    unanswered = (o for o in run.obligations if o.is_unanswered)
+    yield from ((o.id, STOPPED if o.reason == STOPPED else INTERRUPTED) for o in unanswered)
     yield from ((o.id, o.reason) for o in run.obligations if o.verdict == "error")
     for fact in (fact for theorem in run.theorems for fact in theorem.open):
         if fact.state == "not checked":
             yield fact.id, "a selected theorem cites it, but it was not selected"
         elif fact.state == "unknown" and run.interrupted:
             yield fact.id, INTERRUPTED
+
+
+def _describe_cited(run: Transcript, sequents: Sequents, with_proved: bool) -> CitedJson | None:
+    if run.summary.cited is None:
+        return None
+    cited = Transcript(run.cited, replace(run.summary.cited, wall_s=run.summary.wall_s))
+    modules = [_describe_module(module, with_proved) for module in cited.modules]
+    return CitedJson(_describe_summary(cited), _describe_open_steps(cited, sequents), modules)
 
 
 def _describe_model_checks(run: Transcript) -> list[ModelCheckJson]:
@@ -268,7 +287,7 @@ def _describe_summary(run: Transcript) -> SummaryJson:
 
 def _describe_open_steps(run: Transcript, sequents: Sequents) -> list[OpenStepJson]:
     """The obligations that have an answer but no proof.  ``sequents`` is called only if there is one."""
-    unproved = [o for o in run.obligations if o.verdict != "proved" and o.reason not in _UNANSWERED]
+    unproved = [o for o in run.obligations if o.verdict != "proved" and not o.is_unanswered]
     obligations = sequents() if unproved else {}
     return [describe_open_step(o, obligations.get(o.id)) for o in unproved]
 
@@ -346,6 +365,8 @@ def summary_json_line(transcript: Transcript) -> str:
     conditional = [
         {"id": t.root.id, "open": serialise(describe_open_facts(t))} for t in transcript.theorems if t.open
     ]
+    if cited := rest.get("cited"):
+        rest["cited"] = {key: value for key, value in cited.items() if key != "modules"}
     return json.dumps({"type": "summary"} | rest | {"conditional": conditional})
 
 

@@ -14,7 +14,7 @@ lazy from rich.text import Text
 
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session.files import shown_path
-from tlaverify.check.session.outcome.results import VERDICTS, TheoremRun
+from tlaverify.check.session.outcome.results import VERDICTS, TheoremRun, failing
 from tlaverify.check.session.outcome.transcribe import checked_theorem, goals
 from tlaverify.check.session.selection.cited import in_citation_order
 from tlaverify.check.session.selection.project import SelectedModule
@@ -49,7 +49,8 @@ class View(Struct, frozen=True):
 class Progress:
     """Prints each theorem's tree in the order of the text, as soon as it and all earlier ones are finished.
 
-    Call it with each result.
+    Call it with each result.  A theorem that is only cited is printed if one of its steps fails.  One that
+    a stopped run has not reached is left out.
 
     graph  has the theorems of earlier batches.
     write  prints a line.
@@ -83,7 +84,9 @@ class Progress:
             module, theorem, ids = self._queue.popleft()
             run = TheoremRun(theorem.outline, tuple(self._found[name] for name in ids), theorem.left_out)
             run = replace(run, dependencies=self._graph.add(run, module.meanings))
-            if (module.path, theorem.outline.id) in self._selected:
+            answered = [result for result in run.results if not result.is_unanswered]
+            is_selected = (module.path, theorem.outline.id) in self._selected
+            if failing(answered) or (is_selected and (answered or not run.results)):
                 self._done.append(run)
             if not (self._view.folded and self._queue and self._queue[0][0] is module):
                 self._print(module, self._done)
@@ -113,7 +116,8 @@ class Progress:
 
     def _print_failures(self, theorem: TheoremRun) -> None:
         # Dependent theorems are reported once, in the last lines.
-        found = map(failure, checked_theorem(theorem, self._goal, self._view.width).obligations)
+        obligations = checked_theorem(theorem, self._goal, self._view.width).obligations
+        found = (failure(obligation) for obligation in obligations if not obligation.is_unanswered)
         if shown := [d for d in found if d is not None and d.code != "omitted"]:
             for text in ("", *self._view.render(shown)):
                 self._write(text)

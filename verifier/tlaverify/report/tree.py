@@ -94,6 +94,13 @@ def should_fold(modules: Iterable[ModuleRun | CheckedModule | SelectedModule]) -
 
 def summary_line(figures: Summary, modules: Iterable[ModuleRun | CheckedModule]) -> str:
     """The result of a run in one line; ``modules`` are the selected ones."""
+    cited = f"; cited: {_count_proved(figures.cited)}" if figures.cited else ""
+    doubt = "".join(f"; {bound}" for bound in figures.bounds)
+    doubt += MAY_BE_VACUOUS if figures.may_be_vacuous else ""
+    return f"{_count_proved(figures)} {_where(figures, modules)}{cited}{doubt}"
+
+
+def _count_proved(figures: Summary) -> str:
     counts = ", ".join(
         f"{n} {verdict}" for verdict, n in figures.verdicts.items() if n and verdict != "proved"
     )
@@ -108,9 +115,7 @@ def summary_line(figures: Summary, modules: Iterable[ModuleRun | CheckedModule])
         counts = ", ".join(filter(None, [counts, f"{plural(figures.conditional, 'theorem')} conditional"]))
     if figures.partial:
         head += f", in a part of {plural(figures.partial, 'theorem')}"
-    doubt = "".join(f"; {bound}" for bound in figures.bounds)
-    doubt += MAY_BE_VACUOUS if figures.may_be_vacuous else ""
-    return f"{head}{f' ({counts})' if counts else ''} {_where(figures, modules)}{doubt}"
+    return f"{head} ({counts})" if counts else head
 
 
 def _where(figures: Summary, modules: Iterable[ModuleRun | CheckedModule]) -> str:

@@ -198,10 +198,11 @@ class Pool:
         while len(self._workers) < min(most, self._jobs):
             self._start()
 
-    def run(self, jobs: Iterable[WorkerJob]) -> Iterator[WorkerJob]:
+    def run(self, jobs: Iterable[WorkerJob | None]) -> Iterator[WorkerJob]:
         """Run all ``jobs``.  Yield each when it has finished, failed, or died without being repeated.
 
-        ``jobs`` is read only when a worker is free.  The caller may stop iterating at any time.
+        ``jobs`` is read only when a worker is free.  None stands for "no job until another one has ended",
+        so the run is over if no worker is busy then.  The caller may stop iterating at any time.
         """
         source = iter(jobs)
         again: deque[WorkerJob] = deque()
@@ -221,7 +222,9 @@ class Pool:
                 yield from self._give(job, worker, again)
             if exhausted and not again and all(w.job is None for w in self._workers):
                 return
-            yield from self._wait(again, patience)
+            for ended in self._wait(again, patience):
+                exhausted = False
+                yield ended
 
     def _give(self, job: WorkerJob, worker: _Worker | None, again: deque[WorkerJob]) -> Iterator[WorkerJob]:
         """Give the job to the worker, or to a new one.  Yields the job if it has ended already."""

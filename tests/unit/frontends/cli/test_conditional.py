@@ -99,3 +99,22 @@ def test_a_cached_module_does_not_keep_the_state_of_another_ones_lemma(
     (tmp_path / "Lemma.tla").write_text(lemma.format("OMITTED"), encoding="utf-8")
     done = verify("all", "User.tla")
     assert done.returncode == 11 and "if I!L holds, which is omitted" in done.stdout
+
+
+def test_the_failure_of_a_cited_lemma_is_shown_and_counted(verify: Verify, tmp_path: Path) -> None:
+    (tmp_path / "Main.tla").write_text(SHORT.format("3 = 4 BY I!Bad"), encoding="utf-8")
+    for _ in ("cold", "from the cache"):
+        done = verify("check", "Main!T")
+        assert "1 = 2 does not follow" in done.stdout and "Base.tla:2" in done.stdout
+        assert "; cited: 0 of 1 theorem and 0 of 1 obligation proved (1 refuted)" in done.stdout
+
+
+def test_modules_of_one_name_share_the_rounds_and_keep_their_results(verify: Verify, tmp_path: Path) -> None:
+    for folder, claim in (("a", "1 = 2"), ("b", "1 # 2")):
+        (tmp_path / folder).mkdir()
+        (tmp_path / folder / "Base.tla").write_text(BASE.replace("1 = 2", claim), encoding="utf-8")
+    done = verify("check", "a/Base.tla", "b/Base.tla", "--json")
+    verdicts = {m["path"]: m["theorems"][0]["verdict"] for m in json.loads(done.stdout)["modules"]}
+    assert verdicts == {"a/Base.tla": "refuted", "b/Base.tla": "proved"}
+    shown = verify("check", "a/Base.tla", "b/Base.tla").stdout
+    assert shown.index("refuted  LEMMA Bad") < shown.index("proved   LEMMA Bad")

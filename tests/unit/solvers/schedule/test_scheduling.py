@@ -107,7 +107,8 @@ def test_the_longest_of_the_last_run_first(tmp_path: Path) -> None:
         said = [json.loads(line) for line in done.stdout.splitlines()]
         return [line["id"] for line in said if line["type"] == "obligation"]
 
-    assert order() == [f"Order!{name}/goal" for name in "ABCD"]
+    late = "Order!C/goal"  # it needs more than the first round
+    assert order() == [f"Order!{name}/goal" for name in "ABDC"]
     took = ModuleCache(SqliteCache(tmp_path / "cache"), Options()).seconds(tmp_path / "Order.tla")
     assert set(took) == {f"Order!{name}/goal" for name in "ABCD"}
-    assert order("--seed", "1") == sorted(took, key=lambda name: -took[name])
+    assert order("--seed", "1") == sorted(took, key=lambda name: (name == late, -took[name]))

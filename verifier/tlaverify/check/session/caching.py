@@ -78,6 +78,7 @@ class Caches(Struct, frozen=True):
             record = replace(
                 before,
                 results={**record.results, **before.results},
+                goals={**record.goals, **before.goals},
                 meanings=replace(before.meanings, statements=statements),
                 lemmas=before.lemmas.difference(record.premises) | record.lemmas,
                 premises={**before.premises, **record.premises},
@@ -105,7 +106,7 @@ def _record(module: SelectedModule, results: Mapping[str, Result]) -> ModuleReco
     groups = {t.outline.id: tuple(_without_link(results[name]) for name in t.ids) for t in checked}
     goals = {
         o.id: show(o.goal, names=o.names)
-        for t in module.theorems
+        for t in module.known
         for o in t.obligations
         if not results[o.id].proved
     }

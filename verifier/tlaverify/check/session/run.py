@@ -1,13 +1,13 @@
-"""Prove the selected obligations of a project, module by module, using the caches."""
+"""Prove the selected obligations of a project, using the caches."""
 
 import os
 import time
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
-from typing import Final
 
 from tlaverify.check.audit.dependencies import MISREAD, DependencyGraph
+from tlaverify.check.session.batches import Batch, BatchResults, split_batches
 from tlaverify.check.session.caching import Caches, disagreements, recheck_modules
 from tlaverify.check.session.outcome.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.selection.cited import in_citation_order, list_assumed
@@ -22,13 +22,10 @@ from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.result import Result, result_for
+from tlaverify.solvers.schedule.result import INTERRUPTED, STOPPED, Result, result_for
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 lazy from tlaverify.models.states.tlc.record import ModelRecord
 lazy from tlaverify.solvers.schedule.run import run as run_obligations
-
-INTERRUPTED: Final = "interrupted"
-STOPPED: Final = "not run: an earlier obligation was not proved"
 
 
 class Observer:
@@ -37,7 +34,8 @@ class Observer:
     def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
         """Returns a function that is called with each result of the next modules, cached ones included.
 
-        Modules come after those that their proofs can cite.
+        Modules come after those that their proofs can cite.  If the run is stopped, the unanswered
+        obligations come last.
         """
         return nullcontext(lambda result: None)
 
@@ -67,59 +65,52 @@ def run_project(
     """
     observer = observer or Observer()
     started = time.perf_counter() if started is None else started
+    ordered = in_dependency_order([*project.cited, *project.modules])
+    assumed = list_assumed(ordered)
+    batches = [*split_batches(ordered)]
+    with BatchResults(batches, observer.watch) as proofs:
+        halted = _prove(batches, proofs, options, caches, pool, known=known)
     checked: list[SelectedModule] = []
     by_path: dict[Path, dict[str, Result]] = {}
     diagnostics = list(project.diagnostics)
-    halted = ""
-    ordered = in_dependency_order([*project.cited, *project.modules])
-    assumed = list_assumed(ordered)
-    for batch in _batches(ordered):
-        results = [r for m in batch for t in m.known for r in t.results]
-        with observer.watch(batch) as show:
-            for result in results:
-                show(result)
-            if options.fail_fast and not halted and not all(r.proved for r in results):
-                halted = STOPPED
-            found, halted = _run(batch, options, show, caches, pool, halted=halted, known=known)
-        results += found
-        cache_errors: list[Diagnostic] = []
-        if caches is not None:
-            cache_errors += disagreements(results, caches)
-            if options.recheck and halted != INTERRUPTED:
-                cache_errors += recheck_modules(batch, options, caches)
-        if cache_errors:
-            diagnostics += cache_errors
-            observer.warn(cache_errors)
-        if not halted:
-            try:
+    for batch, by_id in zip(batches, proofs.found, strict=True):
+        results = [by_id[name] for module in batch for theorem in module.known for name in theorem.ids]
+        if len(by_id) < len(results):  # two obligations would share a verdict
+            raise AssertionError("two obligations have one id")
+        new = [] if caches is None else disagreements(results, caches)
+        try:
+            if caches is not None and options.recheck and halted != INTERRUPTED:
+                new += recheck_modules(batch, options, caches)
+            if not halted:
                 memory = None if caches is None or options.recheck else caches.modules
                 vacuity = VacuityRun(
                     batch, assumed, results, options, pool, memory=memory, overrides=overrides
                 )
                 read = [_with_text(m, project) if vacuity.needs_text(m) else m for m in batch]
                 batch = with_idle_actions([*map(vacuity.examine, read)])
-            except KeyboardInterrupt:
-                halted = INTERRUPTED
-            new = [d for m in batch for d in m.warnings if d.code in VACUITY_CODES]
-            diagnostics += new
+        except KeyboardInterrupt:
+            halted = INTERRUPTED
+        new += (d for m in batch for d in m.warnings if d.code in VACUITY_CODES)
+        diagnostics += new
+        try:
             observer.warn(new)
-        by_id = {r.id: r for r in results}
-        if len(by_id) < len(results):  # two obligations would share a verdict
-            raise AssertionError("two obligations have one id")
-        if caches is not None and not cache_errors:
-            caches.keep(batch, by_id, finished=not halted)
+            if caches is not None and all(d.code in VACUITY_CODES for d in new):
+                caches.keep(batch, by_id, finished=not halted)
+        except KeyboardInterrupt:
+            halted = INTERRUPTED
         checked += batch
         by_path |= {m.path: by_id for m in batch}
-    modules, misread = _with_results(checked, by_path)
+    selected, cited, misread = _with_results(checked, by_path)
     diagnostics += misread
     observer.warn(misread)
     return Run(
-        tuple(modules[m.path] for m in project.modules),
+        tuple(selected[m.path] for m in project.modules),
         tuple(diagnostics),
         project.partial,
         time.perf_counter() - started,
         interrupted=halted == INTERRUPTED,
         stopped=halted == STOPPED,
+        cited=cited,
     )
 
 
@@ -131,43 +122,80 @@ def _with_text(module: SelectedModule, project: Project) -> SelectedModule:
     return replace(module, record=None, snapshot=snapshot, warnings=snapshot.warnings, searched={})
 
 
-def _run(
-    batch: Sequence[SelectedModule],
+def _prove(
+    batches: Sequence[Batch],
+    proofs: BatchResults,
     options: Options,
-    show: Callable[[Result], None],
     caches: Caches | None,
     pool: WorkerPool,
-    halted: str,
+    *,
     known: Callable[[Obligation], Result | None],
-) -> tuple[list[Result], str]:
-    """The results of the obligations, cached or new, and the reason if the run has stopped."""
-    obligations = [o for m in batch for t in m.known for o in t.obligations]
+) -> str:
+    """Give ``proofs`` a result for each obligation.  Returns the reason if the run has stopped."""
+    theorems = [(n, theorem) for n, batch in enumerate(batches) for m in batch for theorem in m.known]
+    obligations = [(n, obligation) for n, theorem in theorems for obligation in theorem.obligations]
+    recorded = [(n, result) for n, theorem in theorems for result in theorem.results]
+    for number, result in recorded:
+        proofs.add(number, result)
+    halted = STOPPED if options.fail_fast and not all(result.proved for _, result in recorded) else ""
+    try:
+        if obligations and not halted:
+            for number, obligation in obligations:
+                if (earlier := known(obligation)) is not None:
+                    proofs.add(
+                        number, result_for(obligation, earlier.verdict, earlier.attempts, work=earlier.work)
+                    )
+            for number, batch in enumerate(batches):
+                for result in _cached_results(batch, options, caches).values():
+                    proofs.add(number, result)
+            proofs.show()
+            asked = [(n, obligation) for n, obligation in obligations if obligation.id not in proofs.found[n]]
+            halted = _ask_solvers(asked, batches, proofs, options, caches, pool=pool)
+        proofs.show()
+    except KeyboardInterrupt:
+        halted = INTERRUPTED
     if halted:
-        results = [result_for(o, Unknown(halted)) for o in obligations]
-        for result in results:
-            show(result)
-        return results, halted
-    if not obligations:
-        return [], ""
-    given = ((o, earlier) for o in obligations if (earlier := known(o)) is not None)
-    cached = _cached_results(batch, options, caches)
-    cached |= {o.id: result_for(o, r.verdict, r.attempts, work=r.work) for o, r in given}
-    for result in cached.values():
-        show(result)
-    outcomes, expected = None, {}
+        for number, obligation in obligations:
+            proofs.add(number, result_for(obligation, Unknown(halted)))
+        proofs.show()
+    return halted
+
+
+def _ask_solvers(
+    asked: Sequence[tuple[int, Obligation]],
+    batches: Sequence[Batch],
+    proofs: BatchResults,
+    options: Options,
+    caches: Caches | None,
+    *,
+    pool: WorkerPool,
+) -> str:
+    """The same for these obligations, each with the number of its batch."""
+    numbers = {(obligation.id, obligation.place): number for number, obligation in asked}
+
+    def on_result(result: Result) -> None:
+        proofs.add(numbers[result.id, result.place], result)
+        proofs.show()
+
+    expected = {}
     if caches is not None:
-        outcomes, expected = caches.outcomes, caches.expected(batch)
+        expected = caches.expected([module for batch in batches for module in batch])
         caches.outcomes.close()  # the workers open it again
     with usage_problems():
-        asked = [o for o in obligations if o.id not in cached]
         outcome = run_obligations(
-            asked, options=options, on_result=show, cache=outcomes, expected=expected, pool=pool
+            [obligation for _, obligation in asked],
+            options=options,
+            on_result=on_result,
+            cache=None if caches is None else caches.outcomes,
+            expected=expected,
+            pool=pool,
+            in_rounds=not options.fail_fast,  # the first failure needs all its passes, and ends the run
         )
-    halted = STOPPED if outcome.stopped else ""
+    for (number, _), result in zip(asked, outcome.results, strict=True):
+        proofs.add(number, result)
     if outcome.interrupted:
-        halted = INTERRUPTED
-    found = cached | {result.id: result for result in outcome.results}
-    return [found[o.id] for o in obligations], halted
+        return INTERRUPTED
+    return STOPPED if outcome.stopped else ""
 
 
 def _cached_results(
@@ -186,9 +214,10 @@ def _cached_results(
 
 def _with_results(
     modules: Sequence[SelectedModule], results: Mapping[Path, Mapping[str, Result]]
-) -> tuple[dict[Path, ModuleRun], list[Diagnostic]]:
-    """The selected theorems of each module, with their dependencies, and the errors in citations."""
-    graph, theorems = DependencyGraph(), {}
+) -> tuple[dict[Path, ModuleRun], tuple[ModuleRun, ...], list[Diagnostic]]:
+    """The selected and the cited theorems by module, with their dependencies, and the errors in citations."""
+    graph = DependencyGraph()
+    theorems = {}
     misread: dict[Place, Diagnostic] = {}
     for module, part in in_citation_order(modules):
         theorem = TheoremRun(part.outline, tuple(results[module.path][n] for n in part.ids), part.left_out)
@@ -200,10 +229,14 @@ def _with_results(
             if fact.state == MISREAD and fact.place not in misread:
                 misread[fact.place] = explain_misreading(module, part.outline, fact, modules)
     runs = {}
+    cited = []
     for module in modules:
         own = tuple(theorems[module.path, t.outline.id] for t in module.theorems)
         runs[module.path] = ModuleRun(module.name, str(module.path), own, readable=module.readable)
-    return runs, list(misread.values())
+        in_text_order = sorted(module.cited, key=lambda t: t.outline.place.line)
+        if used := tuple(theorems[module.path, t.outline.id] for t in in_text_order):
+            cited.append(replace(runs[module.path], theorems=used))
+    return runs, tuple(cited), list(misread.values())
 
 
 def in_dependency_order(modules: Sequence[SelectedModule]) -> list[SelectedModule]:
@@ -222,18 +255,3 @@ def in_dependency_order(modules: Sequence[SelectedModule]) -> list[SelectedModul
         if file not in out:
             place(file, module, frozenset({file}))
     return list(out.values())
-
-
-def _batches(modules: Sequence[SelectedModule]) -> Iterator[list[SelectedModule]]:
-    """Split the modules into groups with unique ids, because two files may contain modules of one name."""
-    batch: list[SelectedModule] = []
-    taken: set[str] = set()
-    for module in modules:
-        names = {module.name, *(t.outline.id for t in module.known)}
-        if not taken.isdisjoint(names):
-            yield batch
-            batch, taken = [], set()
-        batch.append(module)
-        taken |= names
-    if batch:
-        yield batch

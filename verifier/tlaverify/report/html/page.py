@@ -1,5 +1,6 @@
 """The HTML report: a single file without dependencies.  It is readable without scripts."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from tlaverify.check.session.files import shown_path, shown_place
@@ -32,7 +33,7 @@ def to_html(
         for number, (module, names) in enumerate(zip(run.modules, anchors, strict=True))
         for theorem in module.theorems
         for o in theorem.obligations
-        if o.verdict in FAILED
+        if o.verdict in FAILED and not o.is_unfinished
     ]
     modules = [
         _module(module, number, names, sequents or {}, many=len(run.modules) > 1)
@@ -90,7 +91,7 @@ def _header(run: Transcript, headline: str) -> Html:
         worst, word = ("unknown", "open") if _has_open_check(run) else ("proved", "passed")
     errors = run.interrupted or any(d.severity == "error" for d in run.diagnostics)
     counts = _count_verdicts(run)
-    total = max(1, run.summary.obligations)
+    total = max(1, sum(n for _, n in counts))
     parts = [
         tag("span", class_=f"part v-{verdict}", style=f"width:{100 * n / total:.3f}%", title=f"{n} {verdict}")
         for verdict, n in counts
@@ -108,7 +109,8 @@ def _header(run: Transcript, headline: str) -> Html:
 
 
 def _count_verdicts(run: Transcript) -> list[tuple[str, int]]:
-    return [(verdict, n) for verdict in VERDICTS if (n := run.summary.verdicts.get(verdict))]
+    counts = Counter(obligation.verdict for obligation in run.obligations)
+    return [(verdict, counts[verdict]) for verdict in VERDICTS if counts[verdict]]
 
 
 def _problems(run: Transcript, failing: Sequence[Html]) -> Html | None:
@@ -129,7 +131,7 @@ def _problems(run: Transcript, failing: Sequence[Html]) -> Html | None:
         tag("h2", "Problems"),
         tag("ul", *failing, class_="failing") if failing else None,
         *(_diagnostic(d, lines) for d in (*errors, *conditional)),
-        _summarise_omitted_proofs(omitted, run.summary.verdicts["omitted"]) if omitted else None,
+        _summarise_omitted_proofs(omitted, dict(_count_verdicts(run))["omitted"]) if omitted else None,
         *(_diagnostic(d, lines) for d in notes),
         id="amiss",
     )

@@ -129,8 +129,8 @@ class ClusterPool:
         except BaseException as problem:  # asyncio's CancelledError is no Exception
             outcome.set_exception(ClusterProblem(str(problem) or type(problem).__name__))
 
-    def run(self, jobs: Iterable[WorkerJob]) -> Iterator[WorkerJob]:
-        """Run all ``jobs``; yield each when it has ended."""
+    def run(self, jobs: Iterable[WorkerJob | None]) -> Iterator[WorkerJob]:
+        """Run all ``jobs`` as ``Pool.run`` does; yield each when it has ended."""
         source = iter(jobs)
         exhausted = False
         while True:
@@ -144,7 +144,9 @@ class ClusterPool:
                 if exhausted:
                     return
                 continue
-            yield from self._wait()
+            for ended in self._wait():
+                exhausted = False
+                yield ended
 
     def _capacity(self) -> int:
         return max(1, _TASKS_PER_THREAD * sum(int(w["nthreads"]) for w in self._workers().values()))

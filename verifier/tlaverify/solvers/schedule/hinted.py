@@ -76,9 +76,7 @@ class Hinting:
 
         If it does not help, and learning is worth its cost, try a proof that yields an unsat core.
         """
-        if self._disabled or self._step is not None or step.kind != "smt" or step.encoding != _ENCODING:
-            return None
-        if self._plan.drivers[step.solver].engine != "z3":
+        if self._step is not None or not self._takes_hints(step):
             return None
         self._step = step
         if self._plan.options.learn:
@@ -91,6 +89,15 @@ class Hinting:
             self._hint = hint
             return found
         return self._prove_and_learn(step) if worth_learning else None
+
+    def skip(self, steps: Sequence[Pass]) -> None:
+        """These passes have failed in earlier rounds, and so has the hint."""
+        self._step = next(filter(self._takes_hints, steps), None)
+
+    def _takes_hints(self, step: Pass) -> bool:
+        if self._disabled or step.kind != "smt" or step.encoding != _ENCODING:
+            return False
+        return self._plan.drivers[step.solver].engine == "z3"
 
     def may_share_context(self, step: Pass) -> bool:
         """Whether ``prove_in_shared_context`` is worth a try before this pass."""

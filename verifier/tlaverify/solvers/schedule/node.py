@@ -61,7 +61,8 @@ def prove_here(settings: bytes, message: bytes, expected: Versions) -> bytes | V
 
 def _run(task: Task | WorkerCall, pool: Pool) -> object:
     if isinstance(task, Task):
-        job = ObligationJob(0, Goal(Receiver().unpack(task.message), prior=task.prior), Sender(), task.plan)
+        goal = Goal(Receiver().unpack(task.message), prior=task.prior, tally=task.tally)
+        job = ObligationJob(0, goal, Sender(), task.plan)
         list(pool.run([job]))
         return job.report()
     results: list[object] = []

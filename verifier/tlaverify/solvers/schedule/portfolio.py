@@ -16,6 +16,7 @@ A portfolio is a TOML file:
     after_budget = true           # only if an earlier query has used up its budget, or all passes say this
     extra = true                  # it has a total of its own; a trial leaves it out
     restarts = 2                  # repeat a query that runs out, with the next seed; each adds a total
+    new_round = true              # a check gives the earlier passes to all obligations before this one
 """
 
 import tomllib
@@ -51,6 +52,7 @@ class Pass(Struct, frozen=True, forbid_unknown_fields=True):
     after_budget: bool = False
     extra: bool = False
     restarts: Annotated[int, Meta(ge=0)] = 0
+    new_round: bool = False
 
     def __post_init__(self) -> None:
         if self.kind == "smt" and not (self.encoding and self.solver):
@@ -106,12 +108,14 @@ def select(portfolio: Portfolio, options: Options) -> Portfolio:
     factor = options.budget
     if not factor > 0:
         raise PortfolioError("the budget factor must be positive")
-    kept = [
-        p
-        for p in portfolio.passes
-        if p.kind != "smt"
-        or (p.solver in options.solvers and (options.encodings is None or p.encoding in options.encodings))
-    ]
+    kept: list[Pass] = []
+    begins_round = False
+    for step in portfolio.passes:
+        begins_round |= step.new_round  # if the first pass of a round is left out, the next one begins it
+        has_encoding = options.encodings is None or step.encoding in options.encodings
+        if step.kind != "smt" or (step.solver in options.solvers and has_encoding):
+            kept.append(replace(step, new_round=begins_round and any(p.kind == "smt" for p in kept)))
+            begins_round = False
     if not any(p.kind == "smt" for p in kept):
         raise PortfolioError("no pass of the portfolio uses these solvers and encodings")
     # Another solver's passes come late, so its true obligations would wait for a search that must fail.

@@ -1,12 +1,19 @@
 """The results of a run.  They are small values with all the information that reports need."""
 
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Final
 
 from msgspec import Struct
 
 from tlaverify.kernel.sequent import Cited, Obligation, Place
-from tlaverify.kernel.verdict import Cause, Outcome, Proved, Verdict, verdict_on
+from tlaverify.kernel.verdict import Cause, Outcome, Proved, Unknown, Verdict, verdict_on
+
+CANCELLED: Final = "cancelled"
+INTERRUPTED: Final = "interrupted"
+PAUSED: Final = "interrupted after the first passes had failed"
+STOPPED: Final = "not run: an earlier obligation was not proved"
+UNANSWERED: Final = (CANCELLED, INTERRUPTED, PAUSED, STOPPED)
+"""The reasons of an ``Unknown`` whose passes were not all tried."""
 
 
 @dataclass(frozen=True, slots=True)  # a test replaces its constructor, which a Struct does not allow
@@ -118,6 +125,11 @@ class Result(Struct, frozen=True):
     def proved(self) -> bool:
         return isinstance(self.verdict, Proved)
 
+    @property
+    def is_unanswered(self) -> bool:
+        """Whether the run has ended before this obligation was decided or given up."""
+        return isinstance(self.verdict, Unknown) and self.verdict.reason in UNANSWERED
+
 
 def result_for(
     obligation: Obligation, verdict: Verdict, attempts: tuple[Attempt, ...] = (), **details: Any
@@ -141,7 +153,7 @@ def result_for(
 class RunResult(Struct, frozen=True):
     """All results, in the order in which the obligations were given.
 
-    interrupted  Ctrl-C (KeyboardInterrupt) stopped the run; the rest is ``Unknown("interrupted")``.
+    interrupted  Ctrl-C (KeyboardInterrupt) stopped the run; the rest is unknown: INTERRUPTED or PAUSED.
     stopped      ``fail_fast`` stopped the run.
     restarts     how many worker processes died and were replaced.
     """

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing, nullcontext
 from functools import partial
+from heapq import heappop, heappush
 from typing import Any, Final, cast
 
 from tlaverify.kernel.meter import Operation, charge
@@ -12,8 +13,9 @@ from tlaverify.solvers.pool import WorkerJob
 from tlaverify.solvers.schedule.calls import CallJob, WorkerCall
 from tlaverify.solvers.schedule.job import Goal, ObligationJob
 from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.result import Result, RunResult, result_for
+from tlaverify.solvers.schedule.result import INTERRUPTED, STOPPED, Result, RunResult, result_for
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.tally import Tally
 from tlaverify.solvers.schedule.tools import Plan, plan_of
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
@@ -33,6 +35,8 @@ def run(
     cache: SqliteCache | None = None,
     expected: Mapping[str, float] | None = None,
     pool: WorkerPool | None = None,
+    *,
+    in_rounds: bool = False,
 ) -> RunResult:
     """Try to prove each obligation; return the results in the order given.
 
@@ -42,20 +46,28 @@ def run(
     expected holds the seconds that each obligation took last time, by id.  The longest ones start first;
     verdicts do not depend on it.
     pool provides the worker processes.  They keep running after a run that ends normally.
+    in_rounds gives each round of the portfolio to all obligations before the next.  No verdict depends on it.
     Encoding and solving happen in the workers.
     KeyboardInterrupt does not escape: the result has ``interrupted`` set and contains what was finished.
     Raises ValueError for invalid options (unknown solver or portfolio, jobs < 1).
     """
-    chosen, seconds = options or Options(), expected or {}
+    chosen = options or Options()
+    seconds = expected or {}
     order = sorted(range(len(obligations)), key=lambda n: -seconds.get(obligations[n].id, 0.0))
     found: dict[int, Result] = {}
-    stopped = interrupted = False
+    paused: dict[int, Result] = {}
+    stopped = False
+    interrupted = False
+
+    def on_pause(number: int, result: Result) -> None:
+        paused[order[number]] = result
+
     with nullcontext(pool) if pool else WorkerPool(chosen, cache) as lent:
         workers = lent.workers()
         earlier_restarts = workers.restarts
-        goals = (Goal(obligations[n], lent.token) for n in order)
+        goals = (Goal(obligations[n], lent.token, tally=Tally() if in_rounds else None) for n in order)
         try:
-            with closing(_results(goals, lent, plan_of(chosen, cache))) as arriving:
+            with closing(_results(goals, lent, plan_of(chosen, cache), on_pause)) as arriving:
                 for number, result in arriving:
                     found[order[number]] = result
                     if on_result is not None:
@@ -64,11 +76,11 @@ def run(
                         break
         except KeyboardInterrupt:
             interrupted = True
-    not_run = Unknown("interrupted" if interrupted else "not run: an earlier obligation failed")
+    not_run = Unknown(INTERRUPTED if interrupted else STOPPED)
     for index, obligation in enumerate(obligations):
         if index not in found:
-            verdict = None if interrupted else immediate_verdict(obligation)
-            found[index] = result_for(obligation, verdict or not_run)
+            so_far = paused.get(index) if interrupted else None
+            found[index] = so_far or result_for(obligation, immediate_verdict(obligation) or not_run)
     kept = tuple(found[index] for index in sorted(found))
     if not interrupted:
         charge(Operation.SOLVER_MICROSECOND, sum(map(nominal_microseconds, kept)))
@@ -124,19 +136,28 @@ def nominal_microseconds(result: Result) -> int:
     return round(1e6 * _SECONDS_PER_WORK * work) + _MICROSECONDS_PER_ATTEMPT * len(result.attempts)
 
 
-def _results(goals: Iterable[Goal], pool: WorkerPool, plan: Plan) -> Generator[tuple[int, Result]]:
-    """Yield each goal's index and result as soon as it is known."""
+def _results(
+    goals: Iterable[Goal],
+    pool: WorkerPool,
+    plan: Plan,
+    on_pause: Callable[[int, Result], None] = lambda *_: None,
+) -> Generator[tuple[int, Result]]:
+    """Yield each goal's index and result as soon as it is known.  A paused goal waits for all others."""
     own = None if plan == pool.plan else plan
-    workers, sender = pool.workers(), pool.sender
+    workers = pool.workers()
+    sender = pool.sender
+    paused: list[tuple[int, int, ObligationJob]] = []
     ready: list[tuple[int, Result]] = []
 
-    def jobs() -> Iterator[WorkerJob]:
+    def jobs() -> Iterator[WorkerJob | None]:
         for number, goal in enumerate(goals):
             verdict = immediate_verdict(goal.obligation)
             if verdict is None:
                 yield ObligationJob(number, goal, sender, own)
             else:
                 ready.append((number, result_for(goal.obligation, verdict)))
+        while True:
+            yield heappop(paused)[-1] if paused else None
 
     try:
         for job in workers.run(jobs()):
@@ -144,8 +165,12 @@ def _results(goals: Iterable[Goal], pool: WorkerPool, plan: Plan) -> Generator[t
                 yield ready.pop(0)
             done = cast(ObligationJob, job)
             result = done.result()
-            pool.note_failures(result)
-            yield done.index, result
+            if done.paused_after:
+                heappush(paused, (done.paused_after, done.index, done))
+                on_pause(done.index, result)
+            else:
+                pool.note_failures(result)
+                yield done.index, result
         yield from ready
     except BaseException:  # the workers may still be busy, also if the caller stops early
         pool.close()

@@ -5,7 +5,6 @@
 
 import time
 import traceback
-from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from itertools import count
@@ -34,13 +33,14 @@ from tlaverify.kernel.verdict import (
 )
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.ptl.decide import Exhausted, Satisfiable
-from tlaverify.solvers.driver import Driver, OptionValue
+from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.request import reason_text
 from tlaverify.solvers.schedule.cache import disagreement
 from tlaverify.solvers.schedule.calls import WorkerCall
 from tlaverify.solvers.schedule.hinted import HINT, SHARED_BUDGET_S, HintedProof, Hinting
 from tlaverify.solvers.schedule.portfolio import Pass, family_of
-from tlaverify.solvers.schedule.result import Attempt, Parts
+from tlaverify.solvers.schedule.result import PAUSED, Attempt, Parts
+from tlaverify.solvers.schedule.tally import Tally
 from tlaverify.solvers.schedule.tools import Plan, make_attempt
 from tlaverify.solvers.schedule.wire import PackedObligation, Receiver
 from tlaverify.solvers.schedule.words import current_state_note, instance_fairness_note, summary
@@ -75,15 +75,20 @@ class Task(Struct, frozen=True):
     """An obligation for a worker, with the attempts of earlier workers that died.
 
     plan    the settings for this obligation; None: the worker's own.
+    tally   if given, the worker does only the round after it, and ``prior`` belongs to that round.
     """
 
     message: PackedObligation
     prior: tuple[Attempt, ...] = ()
     plan: Plan | None = None
+    tally: Tally | None = None
 
 
 class Report(Struct, frozen=True):
-    """The reply to a Task: the verdict and the attempts of all workers; the rest as in a Result."""
+    """The reply to a Task: the verdict and the attempts of all workers; the rest as in a Result.
+
+    tally  set if a round has ended without a verdict, and another follows.
+    """
 
     verdict: Verdict
     attempts: tuple[Attempt, ...]
@@ -91,6 +96,7 @@ class Report(Struct, frozen=True):
     parts: tuple[Parts, ...] = ()
     work: float = 0.0
     hint: str = ""
+    tally: Tally | None = None
 
 
 def hang_timeout(budget: float, timeout: float | None) -> float:
@@ -117,12 +123,12 @@ def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
         if isinstance(message, WorkerCall):
             return message.answer(progress)
         task = cast(Task, message)
-        return PortfolioRun(task.plan or plan, receiver.unpack(task.message), task.prior, progress).run()
+        obligation = receiver.unpack(task.message)
+        pauses = task.tally is not None
+        done = task.tally.as_arguments() if task.tally else {}
+        return PortfolioRun(task.plan or plan, obligation, task.prior, progress, pauses=pauses, **done).run()
 
     return handle
-
-
-_Asked = tuple[str, str, tuple[tuple[str, OptionValue], ...], int]
 
 
 class _PassFailed(Exception):
@@ -130,21 +136,12 @@ class _PassFailed(Exception):
 
 
 @dataclass(slots=True)
-class PortfolioRun:
+class PortfolioRun(Tally):
     """One obligation's run through the portfolio.
 
     made     the queries of each encoding; none if it has failed, and ``attempts`` then has the reason.
-    settled  the query texts with an answer sat or unsat, with outcome and budget; they are not asked again.
-    asked    queries without an answer, with the largest budget tried; 0 if more budget would not help.
-    spent    nominal seconds of solver work.
-    written  nominal seconds for the queries' texts.  They are at most half of an obligation's total, and are
-             subtracted from the solvers' share.
-    extra    nominal seconds of the passes that do not count towards the total.
-    counted  in a trial, the encodings and parts of the queries that ``written`` includes.
-    wasted   by family of encodings, nominal seconds for those that were given up as too large.
-    sought   the search for a counterexample has run.
     hinting  the use of hints.
-    instances  the record of those that ``_instantiate`` has found, or is to use.
+    pauses   whether to end before the next round of the portfolio.
     series   the number of the context that the easy queries share; 0 if there is none.
     """
 
@@ -152,38 +149,32 @@ class PortfolioRun:
     obligation: Obligation
     prior: tuple[Attempt, ...]
     progress: Progress
-    attempts: list[Attempt] = field(default_factory=list)
+    pauses: bool = False
     made: dict[str, tuple[Query, ...]] = field(default_factory=dict)
-    settled: dict[str, tuple[Outcome, int]] = field(default_factory=dict)
-    asked: dict[_Asked, int] = field(default_factory=dict)
-    spent: float = 0.0
-    written: float = 0.0
-    extra: float = 0.0
-    counted: set[tuple[str, int]] = field(default_factory=set)
-    wasted: defaultdict[str, float] = field(default_factory=lambda: defaultdict(float))
-    sought: bool = False
-    encode_seconds: float = 0.0
     hinting: Hinting = field(init=False)
-    instances: str = ""
     series: int = 0
 
     def __post_init__(self) -> None:
-        died = any(a.name == HINT for a in self.prior)
-        self.hinting = Hinting(self.plan, self.obligation, self._asking, disabled=died)
+        self.uses_hints &= all(a.name != HINT for a in self.prior)
+        self.hinting = Hinting(self.plan, self.obligation, self._asking, disabled=not self.uses_hints)
+        self.hinting.skip(self.plan.portfolio.passes[: self.passes])
+        self.made = {encoding: () for encoding, texts in self.texts.items() if not texts}
         options = self.plan.options
         if (options.in_series or options.shares_context) and options.timeout is None and not self.prior:
             self.series = next(_SERIES_NUMBERS) if options.in_series else _COMMON_SERIES
 
     def run(self) -> Report:
-        self.attempts.extend(a for a in self.prior if a.name != HINT)
-        for attempt in self.attempts:
+        for attempt in (a for a in self.prior if a.name != HINT):
+            self.attempts.append(attempt)
             self._count(attempt)
             if attempt.outcome is None and attempt.note:
                 self.made[attempt.encoding] = ()
                 if attempt.cause is Cause.MEMORY:
                     self.wasted[family_of(attempt.encoding)] += _OUT_OF_MEMORY_SECONDS
         verdict: Verdict | None = None
-        for step in self.plan.portfolio.passes:
+        for number, step in enumerate(self.plan.portfolio.passes[self.passes :], self.passes):
+            if self.pauses and step.new_round and number > self.passes:
+                return self._pause(number)
             verdict = self._by_hint(step) or self._pass(step)
             if verdict is not None:
                 self._learn_pass(step, verdict)
@@ -194,6 +185,12 @@ class PortfolioRun:
         work = self.spent + self.written + self.extra + sum(self.wasted.values())
         hint = self.hinting.line(verdict)
         return Report(verdict, tuple(self.attempts), self.encode_seconds, parts=parts, work=work, hint=hint)
+
+    def _pause(self, passes: int) -> Report:
+        """The queries stay here.  They hold their obligation, and the next round needs few of them."""
+        self.passes = passes
+        self.texts |= {name: frozenset(text_digest(q.text) for q in made) for name, made in self.made.items()}
+        return Report(Unknown(PAUSED), (), self.encode_seconds, tally=Tally(**self.as_arguments()))
 
     def _pass(self, step: Pass) -> Verdict | None:
         has_run_out = any(self.asked.values())  # whether more budget might help some query
@@ -438,14 +435,15 @@ class PortfolioRun:
             return made
         # Each family has the whole budget to waste: a step with too many typed cases may be easy untyped.
         family = family_of(step.encoding)
-        if self.wasted[family] > self.plan.portfolio.total:
+        is_new = step.encoding not in self.texts  # otherwise an earlier round has paid for it
+        if is_new and self.wasted[family] > self.plan.portfolio.total:
             return ()
         attempt = Attempt(step.name, step.encoding)
         if announce:
             self.progress(attempt, ENCODER_TIMEOUT_S)
         started = time.process_time()
         try:
-            if self.written > self.plan.portfolio.total / 2:
+            if is_new and self.written > self.plan.portfolio.total / 2:
                 raise NotApplicable("the queries of other encodings are too long to try another")
             queries = self._encode_and_ask(step) if self.plan.options.trial else self._encode(step)
             cause, note = (Cause.NONE, "") if queries else (Cause.DEFECT, f"{_INTERNAL}: no query was made")
@@ -468,7 +466,10 @@ class PortfolioRun:
     def _encode(self, step: Pass) -> tuple[Query, ...]:
         queries = self.plan.encode(self.obligation, step.encoding)
         known = {query.text for made in self.made.values() for query in made}
-        self.written += sum(len(q.text) for q in queries if q.text not in known) / _CHARS_PER_SECOND
+        new = [query.text for query in queries if query.text not in known]
+        if earlier := frozenset[str]().union(*self.texts.values()):
+            new = [text for text in new if text_digest(text) not in earlier]
+        self.written += sum(map(len, new)) / _CHARS_PER_SECOND
         return queries
 
     def _encode_and_ask(self, step: Pass) -> tuple[Query, ...]:

@@ -157,7 +157,8 @@ class Summary(Struct, frozen=True):
     ``steps_proved`` and ``theorems_proved`` count steps and theorems.  ``partial`` counts theorems of which
     only a part was selected; partial steps are not counted.  ``conditional`` counts theorems that are proved
     only if something unproved holds.  ``may_be_vacuous``: the check of vacuity has left a doubt.
-    ``bounds`` are those of the theorems' judgements.
+    ``bounds`` are those of the theorems' judgements.  ``cited`` has the counts for the theorems that were not
+    selected, but cited.  Of the other figures, only ``solver_s`` includes them.
     """
 
     modules: int
@@ -173,6 +174,7 @@ class Summary(Struct, frozen=True):
     conditional: int = 0
     may_be_vacuous: bool = False
     bounds: tuple[str, ...] = ()
+    cited: Summary | None = None
 
 
 class Run(Struct, frozen=True):
@@ -182,6 +184,7 @@ class Run(Struct, frozen=True):
     diagnostics  errors and warnings about the input, without those for unproved obligations.
     interrupted  Ctrl-C stopped the run; unfinished obligations are unknown.
     tested       the ids of the proved theorems that could be tested; None if no test was requested.
+    cited        the theorems that were not selected, but on which the selected ones rest.
     """
 
     modules: tuple[ModuleRun, ...]
@@ -191,6 +194,7 @@ class Run(Struct, frozen=True):
     interrupted: bool = False
     stopped: bool = False
     tested: tuple[str, ...] | None = None
+    cited: tuple[ModuleRun, ...] = ()
 
     @property
     def theorems(self) -> tuple[TheoremRun, ...]:
@@ -213,6 +217,7 @@ class Run(Struct, frozen=True):
     def summary(self) -> Summary:
         """The counts at the end of every report."""
         results = self.results
+        cited = Run(self.cited).summary() if self.cited else None
         steps = [
             figures.verdict
             for theorem in self.theorems
@@ -232,7 +237,8 @@ class Run(Struct, frozen=True):
             obligations=len(results),
             verdicts=count_verdicts(results),
             wall_s=self.wall_s,
-            solver_s=sum(r.solver_seconds for r in results),
+            solver_s=sum(r.solver_seconds for r in results) + (cited.solver_s if cited else 0.0),
+            cited=cited,
         )
 
 

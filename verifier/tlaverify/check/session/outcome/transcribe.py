@@ -51,6 +51,7 @@ def transcribe(
             SourceDigest(str(Path(p).absolute()), text_digest(text)) for p, text in sorted(texts.items())
         ),
         tested=run.tested,
+        cited=tuple(_module(m, goal, texts) for m in run.cited),
     )
 
 
@@ -190,7 +191,7 @@ def step_title(step: StepOutline) -> str:
 
 def goals(modules: Sequence[SelectedModule]) -> Goal:
     """A function that prints the goal of an obligation, given its id."""
-    by_id = {o.id: o for m in modules for t in m.theorems for o in t.obligations}
+    by_id = {o.id: o for m in modules for t in m.known for o in t.obligations}
     printed = {name: text for m in modules if m.record is not None for name, text in m.record.goals.items()}
 
     def goal(name: str) -> str:

@@ -14,7 +14,8 @@ from tlaverify.check.session.outcome.judgement import Grade, Judgement
 from tlaverify.check.session.outcome.results import Summary
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation, Place
-from tlaverify.solvers.schedule.result import Attempt, Confirmation, Parts
+from tlaverify.kernel.structs import replace
+from tlaverify.solvers.schedule.result import PAUSED, UNANSWERED, Attempt, Confirmation, Parts
 
 type Sequents = Callable[[], Mapping[str, Obligation]]
 """Returns the obligations of a run by id.  A transcript does not hold them, so this may read modules."""
@@ -56,6 +57,16 @@ class CheckedObligation(Struct, frozen=True):
     breaks: str = ""
     parts: tuple[Parts, ...] = ()
     values: str = ""
+
+    @property
+    def is_unanswered(self) -> bool:
+        """Whether the run has ended before this obligation was decided or given up."""
+        return self.reason in UNANSWERED
+
+    @property
+    def is_unfinished(self) -> bool:
+        """Whether it is unanswered, and not even known to be hard.  Reports only count such obligations."""
+        return self.is_unanswered and self.reason != PAUSED
 
     @property
     def failing(self) -> str:
@@ -196,6 +207,7 @@ class Transcript(Struct, frozen=True):
     unread   the selected things that have no obligations, each with the reason.
     tested   the ids of the proved theorems that could be tested; None if no test was requested.
     models   the checks of each selected TLC model.
+    cited    the theorems that were not selected, but on which the selected ones rest.
     """
 
     modules: tuple[CheckedModule, ...]
@@ -209,6 +221,16 @@ class Transcript(Struct, frozen=True):
     unread: tuple[tuple[str, str], ...] = ()
     tested: tuple[str, ...] | None = None
     models: tuple[CheckTable, ...] = ()
+    cited: tuple[CheckedModule, ...] = ()
+
+    def with_cited(self) -> Transcript:
+        """The same with the cited theorems among the selected ones, for a report that lists them alike."""
+        modules = {module.path: module for module in self.modules}
+        for module in self.cited:
+            own = modules[module.path].theorems if module.path in modules else ()
+            theorems = sorted((*own, *module.theorems), key=lambda theorem: theorem.root.place.line)
+            modules[module.path] = replace(module, theorems=tuple(theorems))
+        return replace(self, modules=(*modules.values(),), cited=()) if self.cited else self
 
     @property
     def theorems(self) -> tuple[CheckedTheorem, ...]:

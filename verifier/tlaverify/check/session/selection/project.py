@@ -184,7 +184,7 @@ class Project(Struct, frozen=True):
     partial      the selection left something out.
     diagnostics  errors and warnings about the modules.
     unmatched    selectors that select nothing.
-    cited        other modules with theorems on which the selected ones depend; they are not reported.
+    cited        other modules with theorems on which the selected ones depend.
     workspace    returns the workspace that reads the modules.
     """
 
@@ -194,6 +194,11 @@ class Project(Struct, frozen=True):
     unmatched: tuple[str, ...] = ()
     cited: tuple[SelectedModule, ...] = ()
     workspace: Callable[[], Workspace] = field(default_factory=_lazy_workspace)
+
+    @property
+    def cited_obligations(self) -> list[Obligation]:
+        """Those of the theorems that were not selected, but on which the selected ones rest."""
+        return [o for module in (*self.cited, *self.modules) for t in module.cited for o in t.obligations]
 
     @property
     def internal(self) -> bool:

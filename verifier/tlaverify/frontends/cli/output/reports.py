@@ -55,7 +55,7 @@ def sequents_of(project: Project, settings: Settings) -> Mapping[str, Obligation
     """The obligations by id; modules with cached results are read for this."""
     cached = [str(m.path) for m in project.modules if m.record is not None or m.unchanged]
     read = open_project(cached, settings.folders).obligations if cached else []
-    return {o.id: o for o in (*project.obligations, *read)}
+    return {o.id: o for o in (*project.cited_obligations, *project.obligations, *read)}
 
 
 def write_text(file: Path, text: str) -> None:
@@ -99,7 +99,7 @@ def circumstances(seconds: float, settings: Settings, code: Exit) -> Circumstanc
 def _texts(project: Project) -> Mapping[str, str]:
     """The texts of the module files that were read, except those of the package library."""
     found: dict[str, str] = {}
-    for module in project.modules:
+    for module in (*project.modules, *project.cited):
         if module.program is not None:
             infos = (i for i in module.program.modules.values() if not i.library)
             found |= {i.source.path: i.source.text for i in infos}
