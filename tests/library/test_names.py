@@ -10,7 +10,9 @@ from tlaverify.language.semantics.load import library_modules, load_module
 pytestmark = pytest.mark.mostly_slow(3)
 
 ORIGINALS = tomllib.loads(Path(__file__).with_name("exported_names.toml").read_text(encoding="utf-8"))
-UNLISTED = {"ImplicitLemmas", "ImplicitSums", "Apalache", "Option", "Variants", "Sets", "TLCExt", "_Possible"}
+UNLISTED = {"Apalache", "Option", "Variants", "Sets", "TLCExt", "_Possible"} | {
+    module for module in library_modules() if module.startswith("Implicit")
+}
 """Our own modules, and those that are in none of the three collections.  No generated proof extends them."""
 
 

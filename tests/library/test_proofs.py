@@ -8,8 +8,11 @@ from types import ModuleType
 import pytest
 
 from tlaverify.check.audit.library import proved_theorems, trusted_below
+from tlaverify.encodings import laws
 from tlaverify.encodings.encode import STRATEGIES
+from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.sum_definitions import read_sum
+from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.meaning import statement_digest
 from tlaverify.language.semantics.program import ModuleInfo
@@ -70,6 +73,32 @@ def test_the_laws_of_sums_are_not_needed_in_their_own_proofs() -> None:
     assert with_sums and [r.id for r in run(with_sums, options).results if not r.proved] == []
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("own", "encodings"),
+    [
+        (laws.SELECTIONS, ("typed-inl", "untyped", "uninterpreted")),
+        (laws.BAGS, ("typed-inl", "untyped", "uninterpreted")),
+        (laws.POSITIONS, ("typed-def", "untyped")),
+        (laws.CHOICES, ("typed-def", "untyped")),
+        (laws.SEQUENCES, ("typed-def", "untyped")),
+    ],
+    ids=lambda value: getattr(value, "module", ""),
+)
+def test_laws_are_not_needed_in_their_own_proofs(own: laws.LawSet, encodings: tuple[str, ...]) -> None:
+    """Each step that has a trigger is proved by encodings without these laws."""
+    program = load_module(Path(__file__).with_name(f"{own.module}_proofs.tla"))
+    with_laws = []
+    for obligation in (o for t in obligations_of(program.main, program) for o in t.obligations):
+        form = prepare(obligation)
+        if laws.instantiate_laws(
+            replace(own, is_open=True), form.hypotheses, form.goal, Lemmas(form.notation)
+        ):
+            with_laws.append(obligation)
+    options = Options(jobs=1, budget=BUDGET, encodings=encodings)
+    assert [r.id for r in run(with_laws, options).results if not r.proved] == []
+
+
 def circle(name: str, cited: Mapping[str, tuple[str, ...]], done: set[str], above: tuple[str, ...]) -> str:
     """A chain of theorems that ends where it begins; empty where there is none."""
     if name in above:
@@ -85,7 +114,7 @@ def test_no_theorem_rests_on_itself() -> None:
     cited, done = proved_theorems(), set[str]()
     assert [found for name in cited if (found := circle(name, cited, done, ()))] == []
     assert trusted_below("FiniteSetTheorems!FS_Union") == ("NaturalsInduction!NatInduction",)
-    assert len(cited) >= 413, "a theorem that was proved is trusted again"
+    assert len(cited) >= 433, "a theorem that was proved is trusted again"
 
 
 @pytest.mark.slow

@@ -10,8 +10,8 @@ TLAVERIFY_INTERPRETATIONS (default 2) is the number of interpretations for each 
 import os
 import random
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping
-from functools import cache
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import cache, partial
 from pathlib import Path
 from typing import Final
 
@@ -20,9 +20,8 @@ from loaded_modules import read_theorems
 
 from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.choices import choice_facts
-from tlaverify.encodings.extrema import extremum_facts
+from tlaverify.encodings.laws import CHOICES, POWERS, instantiate_laws
 from tlaverify.encodings.lemmas import Lemmas
-from tlaverify.encodings.powers import power_facts
 from tlaverify.encodings.sequent import OpenSequent, Splitting, split
 from tlaverify.kernel.binders import bind, forall, fresh, map_body, release
 from tlaverify.kernel.mentions import symbols_in
@@ -53,9 +52,9 @@ pytestmark = pytest.mark.slow
 
 HERE: Final = Path(__file__).parent
 INTERPRETATIONS: Final = int(os.environ.get("TLAVERIFY_INTERPRETATIONS", "2"))
-SEARCHES: Final[dict[str, Callable[..., Iterator[Fact]]]] = {
-    "extrema": extremum_facts,
-    "powers": power_facts,
+SEARCHES: Final[dict[str, Callable[..., Iterable[Fact]]]] = {
+    "extrema": partial(instantiate_laws, CHOICES),
+    "powers": partial(instantiate_laws, POWERS),
     "sizes": cardinality_facts,
 }
 

@@ -33,7 +33,7 @@ from tlaverify.obligations.temporal.leaf import decide_temporal
 
 __all__ = ["STRATEGIES", "VERSION", "NotApplicable", "encode", "encode_named", "form_digest", "hypotheses_of"]
 
-VERSION: Final = "46"
+VERSION: Final = "47"
 """The version of the encodings. It must change whenever the text of some query may change."""
 
 
@@ -69,11 +69,11 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "typed-inst": _Strategy(_DEF, Splitting(instances=True)),
     "typed-sizes": _Strategy(_DEF, Splitting(instances=True, sizes=True)),
     "typed-cases": _Strategy(_DEF, Splitting(by_case=True, instances=True)),
-    "typed-inl": _Strategy(_INLINE, Splitting(sums=False)),
+    "typed-inl": _Strategy(_INLINE, Splitting(laws=False)),
     "typed-split": _Strategy(_DEF, _BY_CONJUNCT),
-    "untyped": _Strategy(_UNTYPED, Splitting(sums=False)),
-    "untyped-split": _Strategy(_UNTYPED, replace(_BY_CONJUNCT, sums=False)),
-    "uninterpreted": _Strategy(_UNTYPED, Splitting(instances=True, sums=False), uninterpreted=True),
+    "untyped": _Strategy(_UNTYPED, Splitting(laws=False)),
+    "untyped-split": _Strategy(_UNTYPED, replace(_BY_CONJUNCT, laws=False)),
+    "uninterpreted": _Strategy(_UNTYPED, Splitting(instances=True, laws=False), uninterpreted=True),
     "numeric": _Strategy(_DEF, write=_write_numeric),
     "typed-reduced": _Strategy(_DEF, reduced=True),
     "typed-bare": _Strategy(_DEF, Splitting(instances=True, sizes=True), lemmas=False),
@@ -249,7 +249,14 @@ class _Work:
         key = how, unfolds and bool(given.recursive)
         if key not in self._splits:
             with at_most(MAX_STEPS, "match the facts with the goal; cite fewer facts"):
-                self._splits[key] = split(given.hypotheses, given.goal, how, given.recursive, unfolds=unfolds)
+                self._splits[key] = split(
+                    given.hypotheses,
+                    given.goal,
+                    how,
+                    given.recursive,
+                    unfolds=unfolds,
+                    notation=given.notation,
+                )
         return self._splits[key]
 
 

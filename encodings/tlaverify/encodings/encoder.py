@@ -58,7 +58,7 @@ class Encoder(Vocabulary):
     rules, binders  the encoding rules for operators and binders, by name.
     symbols         the forms of constants and variables: (symbol, primed) -> value.
     domains         the known DOMAIN of values of sort U.
-    described       the symbols whose axioms have already been stated.
+    described       the symbols whose axioms have been stated, and whether for sequences alone.
     arguments       the closed arguments of operators: (operator, position, argument, whether the argument was
                     encoded as a set or function).
     has_marks       whether the bound variables of quantifiers get the marks of ``twins``.
@@ -75,7 +75,7 @@ class Encoder(Vocabulary):
         self.binders: Final = binders
         self.symbols: Final[dict[tuple[Symbol, bool], Value]] = {}
         self.domains: Final[dict[Expr, Value]] = {}
-        self.described: Final[dict[Expr, None]] = {}
+        self.described: Final[dict[tuple[Expr, bool], None]] = {}
         self.arguments: Final[dict[tuple[str, int, Expr, bool], None]] = {}
         self._functions: dict[tuple[str, tuple[Expr, ...], int], tuple[FunVal, Expr]] = {}
         self._closed: dict[Term, Value] = {}

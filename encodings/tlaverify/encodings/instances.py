@@ -31,7 +31,11 @@ def instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
 
     They are instantiated with sets that occur in the sequent, and follow from the hypotheses.
     """
-    subsets = [*_for_subsets(hypotheses, goal), *_for_singletons(hypotheses, goal)]
+    subsets = [
+        *_for_subsets(hypotheses, goal),
+        *_for_inclusions(hypotheses),
+        *_for_singletons(hypotheses, goal),
+    ]
     sought = [h for h in hypotheses if any(_patterns(h))]
     if not sought:
         return subsets
@@ -64,6 +68,26 @@ def _for_subsets(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     sets = dict.fromkeys(t for t in parts if not t.free and is_written_out(t) and not is_function(t))
     made = (instance(rules.assume(h), {symbol: s}) for h, symbol in over for s in islice(sets, _MAX_SUBSETS))
     return new_facts(made, hypotheses)
+
+
+def _for_inclusions(hypotheses: Sequence[Term]) -> list[Fact]:
+    r"""Instances of ``\A n : \A K \in SUBSET (1..n) : P`` for a hypothesis ``S \subseteq 1..e``.
+
+    The encoder states the inclusion element by element, so that a solver has no trigger for n.
+    """
+    inclusions = [h.args for h in hypotheses if is_builtin(h, "\\subseteq")]
+    made = []
+    for h in hypotheses if inclusions else ():
+        bounds = rules.prefix(h)[0]
+        variables = {bound.symbol for bound in bounds}
+        for bound in bounds:
+            pattern = bound.domain.args[0] if is_builtin(bound.domain, "SUBSET") else None
+            if not is_builtin(pattern, ".."):
+                continue
+            for part, whole in inclusions:
+                if is_builtin(whole, "..") and (values := _match(pattern, whole, variables)):
+                    made.append(instance(rules.assume(h), {**values, bound.symbol: part}))
+    return new_facts(made[:_MAX_SUBSETS], hypotheses)
 
 
 def _for_singletons(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:

@@ -17,14 +17,21 @@ from tlaverify.encodings.choices import choice_facts
 from tlaverify.encodings.cone import without_unread_variables
 from tlaverify.encodings.discharge import AlphaSet, discharge, unknown_conjuncts, without_conjuncts
 from tlaverify.encodings.equations import rewritten
-from tlaverify.encodings.extrema import extremum_facts
 from tlaverify.encodings.frame import is_preserved
-from tlaverify.encodings.function_sets import function_set_facts
 from tlaverify.encodings.instances import instances
+from tlaverify.encodings.laws import (
+    BAGS,
+    CHOICES,
+    COUNTS,
+    POSITIONS,
+    POWERS,
+    SELECTIONS,
+    SEQUENCES,
+    instantiate_laws,
+)
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import equate_values
-from tlaverify.encodings.powers import power_facts
 from tlaverify.encodings.sums import sum_facts
 from tlaverify.encodings.unfold import sequence_facts, unfolded
 from tlaverify.encodings.witnesses import negated_goal_instances
@@ -47,6 +54,7 @@ from tlaverify.kernel.term import (
     negation,
     ref,
 )
+from tlaverify.obligations.prepare import Notation
 from tlaverify.obligations.recursion import Unfolding
 
 _MAX_SEQUENTS = 64
@@ -80,7 +88,7 @@ class Splitting(Struct, frozen=True):
     closed       keep the quantifiers of the goal, so that their witnesses get marks (see ``twins``).
     built        add instances for sets and functions that no term names (see ``built``).
     types_first  begin with the types, so that they simplify all other hypotheses.
-    sums         add the laws of the finite sums in the sequent.  Without types, they can take megabytes.
+    laws         add the laws of sums, selections and bags.  Without types, they can take megabytes.
     """
 
     by_conjunct: bool = False
@@ -91,7 +99,7 @@ class Splitting(Struct, frozen=True):
     closed: bool = False
     built: bool = False
     types_first: bool = False
-    sums: bool = True
+    laws: bool = True
 
 
 def split(
@@ -101,11 +109,13 @@ def split(
     recursive: tuple[Unfolding, ...] = (),
     *,
     unfolds: bool = True,
+    notation: Notation | None = None,
 ) -> list[OpenSequent]:
     """The sequents to prove, at most a few dozen.
 
     recursive  facts about recursive definitions.
     unfolds    whether their universal axioms are replaced by instances for single terms.
+    notation   that of the terms, for the laws.
     """
     recursive = tuple(unfolding for unfolding in recursive if unfolding.axioms)
     if unfolds:
@@ -128,9 +138,10 @@ def split(
         if is_preserved(_conclusion(goal), s.known) or (left is not final and is_builtin(left, "TRUE")):
             continue
         for s2, g in _goals(s, left) if how.by_conjunct else [(s, left)]:
-            _add_recursion(s2, g, recursive, unfolds=unfolds, sums=how.sums)
+            lemmas = Lemmas(notation)
+            _add_recursion(s2, g, recursive, lemmas, unfolds=unfolds, has_laws=how.laws)
             if how.instances:
-                last = _elaborate(s2, g, how)
+                last = _elaborate(s2, g, how, lemmas)
             else:
                 last = _build(s2, g) if how.built else g
             if how.instances and (last in s2.hypotheses or is_builtin(last, "TRUE")):  # proved already
@@ -146,17 +157,24 @@ def split(
 
 
 def _add_recursion(
-    state: Branch, goal: Term, recursive: Sequence[Unfolding], *, unfolds: bool, sums: bool
+    state: Branch,
+    goal: Term,
+    recursive: Sequence[Unfolding],
+    lemmas: Lemmas,
+    *,
+    unfolds: bool,
+    has_laws: bool,
 ) -> None:
-    """Add the equations of recursive definitions for the terms of the sequent, and the laws of its sums."""
-    given, lemmas = state.hypotheses, Lemmas()
+    """Add the equations of recursive definitions for the terms of the sequent, and their laws."""
+    given = state.hypotheses
     laws: list[Fact] = []
     for unfolding in recursive:
         if unfolds and (facts := unfolded(unfolding, given, goal)):
             state.assume(unfolding.under(facts))
             laws += sequence_facts(unfolding, facts, lemmas)
-    if sums:
+    if has_laws:
         laws += sum_facts(recursive, given, goal, lemmas)
+        laws += (fact for own in (SELECTIONS, BAGS) for fact in instantiate_laws(own, given, goal, lemmas))
     equations = [unfolding.equation for unfolding in recursive]
     for fact in laws:
         state.assume(rules.consequence(fact, lemmas.stated.union(equations)))
@@ -175,7 +193,7 @@ def _conclusion(goal: Term) -> Term:
     return _conclusion(goal.args[1]) if is_builtin(goal, "=>") else goal
 
 
-def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
+def _elaborate(state: Branch, goal: Term, how: Splitting, lemmas: Lemmas) -> Term:
     """Add the formulas that follow by syntactic matching, and return the goal, which may be rewritten.
 
     With ``by_case``, an existential goal becomes FALSE if witnesses were found: then only the negated goal
@@ -198,11 +216,12 @@ def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
         state.add(fact, goal)
     for axiom in choice_facts(known, goal):
         state.assume(axiom)
-    lemmas = Lemmas()
-    extrema = list(extremum_facts(known, goal, lemmas, how.sizes))
-    facts = [*extrema, *power_facts(known, goal, lemmas), *function_set_facts(known, goal, lemmas)]
+    chosen = instantiate_laws(CHOICES, known, goal, lemmas)
+    others = (POWERS, SEQUENCES, POSITIONS) if how.laws else (POWERS, SEQUENCES)
+    facts = [*chosen, *(fact for own in others for fact in instantiate_laws(own, known, goal, lemmas))]
     if how.sizes:
-        facts += cardinality_facts(known, goal, lemmas, [f.term for f in (*denials, *extrema)])
+        facts += cardinality_facts(known, goal, lemmas, [f.term for f in (*denials, *chosen)])
+        facts += instantiate_laws(COUNTS, known, goal, lemmas)
     for fact in facts:
         state.assume(rules.consequence(fact, lemmas.stated.union(known)))
     _discharge(state)

@@ -4,7 +4,7 @@ Before: ``c \\in S``, ``A(c)`` |- ``\\E x \\in S : A(x) /\\ B(x)``.
 After:  the hypothesis ``~(c \\in S /\\ A(c) /\\ B(c))`` is added; it follows from the negated goal.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Sequence, Set
 
 from tlaverify.encodings.cases import equal_sets
 from tlaverify.encodings.concatenations import split_concatenations
@@ -15,7 +15,7 @@ from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import children, conjuncts
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_existential, list_memberships
-from tlaverify.kernel.term import Apply, Bound, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Bound, Num, Symbol, Term, builtin, is_builtin
 
 
 def negated_goal_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
@@ -52,6 +52,7 @@ def _negated_instances(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
     found = split_concatenations(parts, variables, possible)
     found += find_covers(parts, possible, variables)
     found += _combined_factors(parts, variables, possible)
+    found += _distinct_numbers(parts, {b.symbol for b in bounds if b.domain is None}, variables)
     for values in (*found, smallest) if smallest.keys() == variables else found:
         yield rules.deny(fact, [values.get(b.symbol) for b in bounds])
 
@@ -74,6 +75,18 @@ def _combined_factors(
         if len(factors) == 2:
             return [{variable: builtin(operator, *factors)} for operator in "+-"]
     return []
+
+
+def _distinct_numbers(
+    parts: Sequence[Term], unbounded: Set[Symbol], variables: frozenset[Symbol]
+) -> list[dict[Symbol, Term]]:
+    r"""Two sets of numbers for ``\E x, y : x # y /\ x # e``.  No term of the sequent need differ from e."""
+    equations = (p.args[0] for p in parts if is_builtin(p, "~"))
+    sides = (side for e in equations if is_builtin(e, "=") for side in e.args if isinstance(side, Apply))
+    apart = list(dict.fromkeys(side.op for side in sides if side.op in unbounded))
+    if {*apart} != variables:
+        return []
+    return [{variable: Num(n) for n, variable in enumerate(apart, first)} for first in (0, len(apart))]
 
 
 def _smallest_sets(parts: Sequence[Term], variables: frozenset[Symbol]) -> dict[Symbol, Term]:

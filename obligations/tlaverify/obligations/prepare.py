@@ -29,6 +29,19 @@ _MAX_INSTANCES: Final = 8
 """The largest number of instances of one schema."""
 
 
+class Notation(Struct, frozen=True):
+    """How the terms of an obligation write defined operators.  A law must write them in the same way.
+
+    visible    the definitions that are expanded.
+    forms      the symbols for calls with operator arguments (``Specialiser.list_uninterpreted``).
+    operators  the names of the operators that these two have removed from the terms.
+    """
+
+    visible: frozenset[Symbol] = frozenset()
+    forms: Mapping[Term, Symbol] = {}
+    operators: frozenset[str] = frozenset()
+
+
 class Prepared(Struct, frozen=True):
     """The hypotheses and the goal as first-order terms; ``names[i]`` is the citation name of hypothesis i.
 
@@ -44,6 +57,7 @@ class Prepared(Struct, frozen=True):
     goal: Term
     names: tuple[str, ...]
     recursive: tuple[Unfolding, ...] = ()
+    notation: Notation = Notation()
 
 
 def prepare(obligation: Obligation) -> Prepared:
@@ -63,10 +77,11 @@ class _Preparation:
     def __init__(self, obligation: Obligation) -> None:
         self._obligation = obligation
         self._definitions = obligation.definitions
+        self._expands_enabled = not obligation.backends.isdisjoint(("expandenabled", "enabledaxioms"))
         self._distributor = Distributor(
             obligation.definitions,
             obligation.visible,
-            enabled="expandenabled" in obligation.backends,
+            enabled=self._expands_enabled,
             composition="expandcdot" in obligation.backends,
         )
         self._opaque = Opaque(obligation.definitions)
@@ -80,7 +95,7 @@ class _Preparation:
             if not self._distributor.first_order(out):
                 out = self._opaque.hide(out)
         # after ENABLED is expanded, it is compared with facts that have quantifiers for the next values
-        return eliminate_all(out) if "expandenabled" in self._obligation.backends else out
+        return eliminate_all(out) if self._expands_enabled else out
 
     def run(self) -> Prepared:
         """See ``prepare``."""
@@ -114,7 +129,9 @@ class _Preparation:
         named += ((r.always, r.name) for r in recursive if not r.why_no_axioms)
         terms, names = tuple(term for term, _ in named), tuple(name for _, name in named)
         check_first_order((*terms, goal, *(axiom.statement for r in recursive for axiom in r.axioms)))
-        return Prepared(terms, goal, names, recursive)
+        visible, forms = self._obligation.visible, self._specialiser.list_uninterpreted()
+        operators = frozenset(symbol.name.partition("$")[0] for symbol in (*visible, *forms.values()))
+        return Prepared(terms, goal, names, recursive, Notation(visible, forms, operators))
 
     def _instances(self, schema: Schema) -> Iterator[Term]:
         """First-order instances of a schema of constant level."""

@@ -11,7 +11,8 @@ from tlaverify.encodings.twins import name_mark
 from tlaverify.encodings.types import ANY, BoolT
 from tlaverify.encodings.values import BoolVal, IntVal, SetVal, StrVal, UVal, Value
 from tlaverify.kernel.shapes import is_variable
-from tlaverify.kernel.term import Apply, Bind, Term
+from tlaverify.kernel.term import Apply, Bind, Term, builtin, is_builtin, ref
+from tlaverify.obligations.recursion import IS_SEQUENCE
 
 
 def _junction(enc: Encoder, parts: Sequence[Term], env: Env, zero: Expr) -> list[Expr]:
@@ -141,8 +142,19 @@ def _prime(enc: Encoder, t: Apply, env: Env) -> Value:
     raise Unencodable("prime of an expression")
 
 
+def _find_tested_sequence(t: Bind) -> Term | None:
+    r"""The s in ``\E S : s \in Seq(S)``.  That says only that s is a sequence, and no trigger finds S."""
+    bound = t.bounds[0]
+    if len(t.bounds) > 1 or bound.domain is not None or not is_builtin(t.body, "\\in"):
+        return None
+    tested, space = t.body.args
+    return tested if space == builtin("Seq", ref(bound.symbol)) and bound.symbol not in tested.free else None
+
+
 def _quantifier(universal: bool) -> BindRule:
     def rule(enc: Encoder, t: Bind, env: Env) -> Value:
+        if not universal and (tested := _find_tested_sequence(t)) is not None:
+            return enc.value(Apply(IS_SEQUENCE, (tested,)), env)
         binds = tuple(
             (b.symbol.name, None if b.domain is None else enc.value(b.domain, env)) for b in t.bounds
         )

@@ -44,47 +44,69 @@ def _view_u(enc: Encoder, u: Expr) -> SeqVal:
     return SeqVal(enc.len_u(u), lambda i: UVal(enc.app_u(u, enc.to_u(IntVal(i)))), lambda: ANY)
 
 
+def _view_by_length(enc: Encoder, v: Value) -> tuple[Expr, SeqVal]:
+    r"""The condition ``Len(v) \in Nat``, and the sequence ``[i \in 1..Len(v) |-> v[i]]``.
+
+    The definitions of Append, Tail and ``\o`` read no more of v than that, so v need not be a sequence.
+    """
+    guard, s = _view(enc, v)
+    if guard == TRUE:
+        return guard, s
+    length = enc.to_u(unspecified(enc, "Len", (v,)))
+    is_natural = smt.conj((enc.is_int(length), smt.le(smt.integer(0), enc.u2i(length))))
+    return smt.disj((guard, is_natural)), replace(s, length=smt.ite(guard, s.length, enc.u2i(length)))
+
+
+def _length(enc: Encoder, t: Apply, env: Env) -> Value:
+    def measure(args: tuple[Value, ...]) -> Value:
+        guard, s = _view(enc, *args)
+        return enc.ite(guard, lambda: IntVal(s.length), lambda: unspecified(enc, "Len", args))
+
+    return lifted(enc, measure, (enc.value(t.args[0], env),), 1)
+
+
 def _on_sequences(
-    name: str, use: Callable[..., Value], count: int, condition: Callable[..., Expr] = lambda *_: TRUE
+    name: str, use: Callable[..., SeqVal], count: int, condition: Callable[..., Expr] = lambda *_: TRUE
 ) -> Rule:
-    """The rule for an operator whose first ``count`` operands must be sequences that meet ``condition``."""
+    """The rule for an operator whose first ``count`` operands must have lengths, and meet ``condition``."""
 
     def rule(enc: Encoder, t: Apply, env: Env) -> Value:
         return lifted(enc, lambda args: applied(enc, args), tuple(enc.value(a, env) for a in t.args), count)
 
     def applied(enc: Encoder, args: tuple[Value, ...]) -> Value:
-        views = [_view(enc, a) for a in args[:count]]
-        seqs = [s for _, s in views]
-        guard = smt.conj((*(g for g, _ in views), condition(*seqs)))
+        guards, seqs = zip(*(_view_by_length(enc, a) for a in args[:count]), strict=True)
+        are_sequences = smt.conj(guards) == TRUE
 
         def made() -> Value:
-            v = use(enc, *seqs, *args[count:])
-            return replace(v, name=lambda: named(enc, args)) if isinstance(v, SeqVal) else v
+            return replace(use(enc, *seqs, *args[count:]), name=lambda: named(enc, args, are_sequences))
 
-        return enc.ite(guard, made, lambda: unspecified(enc, name, args))
+        return enc.ite(smt.conj((*guards, condition(*seqs))), made, lambda: unspecified(enc, name, args))
 
-    def named(enc: Encoder, args: tuple[Value, ...]) -> Expr:
+    def named(enc: Encoder, args: tuple[Value, ...], are_sequences: bool) -> Expr:
         """The operator's symbol applied to the operands; its axioms are stated at the first use."""
         shape = enc.call(f"{name}!", tuple(var(f"p{n}", U) for n in range(len(args))), U)
-        if shape not in enc.described:
-            enc.described[shape] = None
+        if (shape, are_sequences) not in enc.described:
+            enc.described[shape, are_sequences] = enc.described[shape, True] = None
             with enc.without_assumptions():
-                describe(enc, shape)
+                describe(enc, shape, are_sequences)
         return enc.to_u(unspecified(enc, name, args))
 
-    def describe(enc: Encoder, shape: Expr) -> None:
-        """State the axioms of the operator's symbol, under the condition that its operands are valid."""
-        seqs = [_view_u(enc, p) for p in shape.args[:count]]
+    def describe(enc: Encoder, shape: Expr, are_sequences: bool) -> None:
+        """State the axioms of the operator's symbol.  Those for sequences alone are cheaper."""
+        operands = shape.args[:count]
+        if are_sequences:
+            views = [(enc.is_seq_u(p), _view_u(enc, p)) for p in operands]
+        else:
+            views = [_view_by_length(enc, UVal(p)) for p in operands]
+        guards, seqs = zip(*views, strict=True)
         whole = use(enc, *seqs, *map(UVal, shape.args[count:]))
-        assert isinstance(whole, SeqVal)
-        guard = smt.conj((*map(enc.is_seq_u, shape.args[:count]), condition(*seqs)))
-        i = var("i", INT)
+        guard, i = smt.conj((*guards, condition(*seqs))), var("i", INT)
         enc.describe_sequence(shape, guard, i, whole.length, enc.to_u(whole.at(i)))
 
     return rule
 
 
-def _append(enc: Encoder, s: SeqVal, e: Value) -> Value:
+def _append(enc: Encoder, s: SeqVal, e: Value) -> SeqVal:
     def at(i: Expr) -> Value:
         return enc.ite(smt.le(i, s.length), lambda: s.at(i), lambda: e)
 
@@ -96,7 +118,7 @@ def _head(enc: Encoder, t: Apply, env: Env) -> Value:
     return apply(enc, enc.value(t.args[0], env), IntVal(smt.integer(1)))
 
 
-def _tail(enc: Encoder, s: SeqVal) -> Value:
+def _tail(enc: Encoder, s: SeqVal) -> SeqVal:
     return SeqVal(smt.sub(s.length, smt.integer(1)), lambda i: s.at(smt.add(i, smt.integer(1))), s.element)
 
 
@@ -104,7 +126,7 @@ def _nonempty(s: SeqVal) -> Expr:
     return smt.le(smt.integer(1), s.length)
 
 
-def _concatenate(enc: Encoder, s: SeqVal, t: SeqVal) -> Value:
+def _concatenate(enc: Encoder, s: SeqVal, t: SeqVal) -> SeqVal:
     def at(i: Expr) -> Value:
         return enc.ite(smt.le(i, s.length), lambda: s.at(i), lambda: t.at(smt.sub(i, s.length)))
 
@@ -172,7 +194,7 @@ def _is_sequence(enc: Encoder, t: Apply, env: Env) -> Value:
 RULES: dict[str, Rule] = {
     IS_SEQUENCE.name: _is_sequence,
     "Seq": strict(_seq),
-    "Len": _on_sequences("Len", lambda enc, s: IntVal(s.length), 1),
+    "Len": _length,
     "Append": _on_sequences("Append", _append, 1),
     "Head": _head,
     "Tail": _on_sequences("Tail", _tail, 1, _nonempty),

@@ -187,7 +187,12 @@ def _map(enc: Encoder, t: Bind, env: Env) -> Value:
     def over(universal: bool, body: Callable[[Value], Expr]) -> Expr:
         return enc.quantify(universal, binds, lambda v: body(image(v)))
 
-    return SetVal(member, types, over)
+    def name() -> Expr:
+        """One symbol whatever the forms of the domains are, so that equal sets have equal images."""
+        wholes = tuple((hint, UVal(enc.to_u(base))) for hint, base in binds)
+        return enc.set_u(lambda x: enc.quantify(False, wholes, lambda v: equal(enc, UVal(x), image(v))))
+
+    return SetVal(member, types, over, name)
 
 
 RULES: dict[str, Rule] = {

@@ -8,6 +8,14 @@ Operator Definitions", Inria, 2008.
 from tlaverify.obligations.recursion.definition import Axiom, Unfolding
 from tlaverify.obligations.recursion.obligation import recursive_facts
 from tlaverify.obligations.recursion.order import IS_SEQUENCE
-from tlaverify.obligations.recursion.specialise import Specialiser, for_given_operators
+from tlaverify.obligations.recursion.specialise import Specialiser, for_given_operators, with_known_forms
 
-__all__ = ["IS_SEQUENCE", "Axiom", "Specialiser", "Unfolding", "for_given_operators", "recursive_facts"]
+__all__ = [
+    "IS_SEQUENCE",
+    "Axiom",
+    "Specialiser",
+    "Unfolding",
+    "for_given_operators",
+    "recursive_facts",
+    "with_known_forms",
+]

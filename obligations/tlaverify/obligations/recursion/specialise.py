@@ -13,6 +13,7 @@ A hidden operator that is not recursive gets a first-order form without a defini
 applies to the variable ``queue``.
 """
 
+from collections.abc import Mapping
 from functools import lru_cache
 from typing import Final
 
@@ -72,6 +73,10 @@ class Specialiser:
             self._specialised[key] = Symbol(name, Kind.OPAQUE, len(values), Level.CONSTANT, scope)
         return Apply(self._specialised[key], values)
 
+    def list_uninterpreted(self) -> dict[Term, Symbol]:
+        """The forms without a definition, by the operators that they stand for."""
+        return {call: form for call, form in self._specialised.items() if form.kind is Kind.OPAQUE}
+
     def _is_own(self, symbol: Symbol) -> bool:
         return symbol in self._specialised.values()
 
@@ -102,6 +107,17 @@ class Specialiser:
             closed, leibniz = lambda_(params, body), (True,) * len(params)
             self.definitions[symbol] = Definition(symbol, closed.params, closed.body, leibniz, True)
         return Apply(symbol, (*values, *others))
+
+
+def with_known_forms(term: Term, forms: Mapping[Term, Symbol]) -> Term:
+    """Like ``Specialiser.specialise``, with the forms of ``list_uninterpreted`` and no new ones."""
+    if not _has_lambda_or_prime(term):
+        return term
+    out = map_children(term, lambda part: with_known_forms(part, forms))
+    if not isinstance(out, Apply) or not any(isinstance(a, Lambda) for a in out.args):
+        return out
+    lifted = _lift_values(out)
+    return Apply(forms[lifted[0]], lifted[1]) if lifted and lifted[0] in forms else out
 
 
 @lru_cache(20_000)

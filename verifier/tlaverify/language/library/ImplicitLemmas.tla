@@ -1,6 +1,6 @@
 --------------------------- MODULE ImplicitLemmas ---------------------------
 (* The lemmas that the provers use without a citation.  The encoder adds     *)
-(* their instances for the sets, choices and powers in an obligation.        *)
+(* their instances for the finite sets and the recursions in an obligation.  *)
 (* Operators are declared first, and no declaration has a domain.  The       *)
 (* proofs are in other files: docs/library.md says which lemmas are proved.  *)
 EXTENDS FiniteSets, Integers, Sequences
@@ -159,40 +159,6 @@ LEMMA SizeOfInjection ==
   PROVE  IsFiniteSet(S) /\ (\A x, y \in S : Op(x) = Op(y) => x = y) =>
            Cardinality({Op(x) : x \in S}) = Cardinality(S)
 
-(* Least and greatest elements, compared by V. *)
-LEMMA LeastNatural ==
-  ASSUME NEW V(_), NEW S
-  PROVE  (\E x \in S : TRUE) /\ (\A x \in S : V(x) \in Nat) =>
-           \E x \in S : \A y \in S : V(x) <= V(y)
-
-LEMMA GreatestBounded ==
-  ASSUME NEW V(_), NEW S
-  PROVE  (\E x \in S : TRUE) /\ (\A x \in S : V(x) \in Int) /\ (\E limit \in Int : \A x \in S : V(x) <= limit) =>
-           \E x \in S : \A y \in S : V(y) <= V(x)
-
-LEMMA LeastFinite ==
-  ASSUME NEW V(_), NEW S
-  PROVE  (\E x \in S : TRUE) /\ (\A x \in S : V(x) \in Int) /\ IsFiniteSet(S) =>
-           \E x \in S : \A y \in S : V(x) <= V(y)
-
-LEMMA GreatestFinite ==
-  ASSUME NEW V(_), NEW S
-  PROVE  (\E x \in S : TRUE) /\ (\A x \in S : V(x) \in Int) /\ IsFiniteSet(S) =>
-           \E x \in S : \A y \in S : V(y) <= V(x)
-
-(* Sets of functions. *)
-LEMMA SomeFunction ==
-  ASSUME NEW S, NEW T
-  PROVE  S = {} \/ T # {} => \E f : f \in [S -> T]
-
-LEMMA SequencesOfLength ==
-  ASSUME NEW n, NEW S
-  PROVE  n \in Nat => \A s : s \in [1 .. n -> S] <=> s \in Seq(S) /\ Len(s) = n
-
-LEMMA SequencesOfLengths ==
-  ASSUME NEW K, NEW S
-  PROVE  K \subseteq Nat => \A s : s \in UNION {[1 .. n -> S] : n \in K} <=> s \in Seq(S) /\ Len(s) \in K
-
 (* What a recursion leaves of a longer sequence. *)
 LEMMA EndsOfAppend ==
   ASSUME NEW F(_), NEW s, NEW x
@@ -206,26 +172,4 @@ LEMMA EndsOfConcatenation ==
   PROVE  s \in Seq({s[i] : i \in DOMAIN s}) /\ t \in Seq({t[i] : i \in DOMAIN t}) =>
            /\ s = <<>> => F(s \o t) = F(t)
            /\ s # <<>> => F(Tail(s \o t)) = F(Tail(s) \o t)
-
-(* This lemma has no proof: it is the definition of \o, also for operands that are not sequences. *)
-LEMMA LengthOfConcatenation ==
-  ASSUME NEW s, NEW t
-  PROVE  Len(s) \in Nat /\ Len(t) \in Nat => Len(s \o t) = Len(s) + Len(t)
-
-(* Powers.  These lemmas have no proofs: they say what ^ means on integers. *)
-LEMMA PowerStep ==
-  ASSUME NEW a, NEW n
-  PROVE  a \in Int /\ n \in Int /\ 1 < n => a ^ n = a * a ^ (n - 1)
-
-LEMMA PowerOfOne ==
-  ASSUME NEW a, NEW n
-  PROVE  a \in Int /\ n \in Int /\ n = 1 => a ^ n = a
-
-LEMMA PowerOfZero ==
-  ASSUME NEW a, NEW n
-  PROVE  a \in Int /\ n \in Int /\ a # 0 => a ^ 0 = 1
-
-LEMMA PowerIsPositive ==
-  ASSUME NEW a, NEW n
-  PROVE  a \in Int /\ n \in Int /\ 0 < a /\ 0 <= n => a ^ n \in Nat /\ 0 < a ^ n
 =============================================================================

@@ -1,0 +1,199 @@
+r"""Instantiate the laws of the library at the terms of a sequent.
+
+Before: ``SelectSeq(q', Test)`` occurs in the sequent, and ``q' = Append(q, e)`` is a hypothesis.
+After:  the laws of ``SelectSeq(q, Test)`` and of ``SelectSeq(Append(q, e), Test)`` are added, in this order.
+
+A law is a lemma ``ASSUME NEW ... PROVE LET t == ... IN ...`` of a module in ``LawSet``.  Each definition of
+that LET is a trigger.  A term under a quantifier gets its law for all values of the bound variables.
+"""
+
+import sys
+from collections.abc import Container, Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import lru_cache
+from typing import Final
+
+from msgspec import Struct
+
+from tlaverify.encodings.instances import spell_like
+from tlaverify.encodings.lemmas import Lemmas, expand_definitions, read_statements
+from tlaverify.encodings.patterns import Aliases, Head, match_trigger, read_head
+from tlaverify.kernel import rules
+from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind, open_let
+from tlaverify.kernel.declarations import declared_in
+from tlaverify.kernel.instantiation import NotInstantiable
+from tlaverify.kernel.rewrite import beta, canonical, children, subterms
+from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.shapes import is_choose, is_image
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Lambda, Let, Num, Symbol, Term
+from tlaverify.kernel.work import at_most
+
+
+class LawSet(Struct, frozen=True):
+    """A library module of laws, and how far to go with them.
+
+    operators    the module is only read for a sequent that has or expands one of these.
+    most         the largest number of instances for one sequent.  The goal's terms get theirs first.
+    generations  how often the terms of an instance may get instances in turn.
+    is_open      whether terms with bound variables get instances, too.
+    """
+
+    module: str
+    operators: frozenset[str]
+    most: int
+    generations: int = 0
+    is_open: bool = False
+
+
+SELECTIONS: Final = LawSet("ImplicitSelections", frozenset({"SelectSeq"}), 24, generations=3, is_open=True)
+POSITIONS: Final = LawSet("ImplicitPositions", frozenset({"SelectSeq"}), 4, is_open=True)
+BAGS: Final = LawSet("ImplicitBags", frozenset({"BagCardinality"}), 16, generations=3, is_open=True)
+COUNTS: Final = LawSet("ImplicitCounts", frozenset({"Len", "DOMAIN"}), 16, generations=2, is_open=True)
+CHOICES: Final = LawSet("ImplicitChoices", frozenset({"CHOOSE", "\\E", "[->]"}), 12)
+SEQUENCES: Final = LawSet("ImplicitSequences", frozenset({"Seq", "Len"}), 8)
+POWERS: Final = LawSet("ImplicitPowers", frozenset({"^"}), 48, generations=1)
+
+
+class _Law(Struct, frozen=True):
+    name: str
+    variables: tuple[Symbol, ...]
+    trigger: Term
+
+
+class _Site(Struct, frozen=True):
+    """A term of the sequent, and the variables of the binders around it, outermost first."""
+
+    term: Term
+    bounds: tuple[Bound, ...] = ()
+
+
+def instantiate_laws(laws: LawSet, known: Sequence[Term], goal: Term, lemmas: Lemmas) -> list[Fact]:
+    """Closed instances that follow from ``lemmas.stated``.  Those of inner terms come first."""
+    statements = (goal, *known)
+    notation = lemmas.notation
+    if laws.operators.isdisjoint(notation.operators) and all(
+        laws.operators.isdisjoint(_list_operators(statement)) for statement in statements
+    ):
+        return []
+    chooser = _Chooser(laws, known, lemmas)
+    for statement in statements:
+        chooser.visit(statement, laws.generations)
+    return chooser.facts
+
+
+class _Chooser:
+    def __init__(self, laws: LawSet, known: Sequence[Term], lemmas: Lemmas) -> None:
+        self.facts: list[Fact] = []
+        self._set = laws
+        self._lemmas = lemmas
+        self._aliases = Aliases(known)
+        self._laws = _read_laws(laws.module, lemmas.list_visible(laws.module))
+        self._calls = {
+            form: call
+            for call, form in lemmas.notation.forms.items()
+            if isinstance(call, Lambda) and read_head(call.body) in self._laws
+        }
+        self._heads: set[Head] = {*self._laws, *self._calls}
+        self._visited: set[Term] = set()
+        self._stated: set[Term] = set()
+
+    def visit(self, formula: Term, generations: int) -> None:
+        """Add the instances for the terms of a closed formula."""
+        for site in self._list_sites(formula):
+            if len(self._stated) >= self._set.most:
+                return
+            if site.term not in self._visited:
+                self._visited.add(site.term)
+                for fact in self._instantiate_at(site):
+                    self._add(fact, generations)
+
+    def _add(self, fact: Fact, generations: int) -> None:
+        key = canonical(fact.term)
+        if key in self._stated or len(self._stated) >= self._set.most:
+            return
+        self._stated.add(key)
+        # The encoder simplifies a hypothesis with those before it, so the terms that it creates come first.
+        if generations:
+            self.visit(fact.term, generations - 1)
+        self.facts.append(fact)
+
+    def _list_sites(self, formula: Term) -> list[_Site]:
+        if self._heads.isdisjoint(_list_heads(formula)):
+            return []
+        found = [term for term in subterms(formula) if read_head(term) in self._heads]
+        if self._set.is_open and any(term.free for term in found):
+            return list(_open_sites(formula, self._heads, ()))
+        return [_Site(term) for term in reversed(found) if not term.free]
+
+    def _instantiate_at(self, site: _Site) -> Iterator[Fact]:
+        term = site.term
+        if isinstance(term, Apply) and term.op in self._calls:
+            term = beta(self._calls[term.op], term.args)
+        for law in self._laws[read_head(term)]:
+            for found in match_trigger(law.trigger, term, law.variables, self._aliases):
+                values = [found.get(variable) or _make_arbitrary(variable) for variable in law.variables]
+                with suppress(NotInstantiable):
+                    fact = self._lemmas.instantiate_law(self._set.module, law.name, values)
+                    yield _generalise(_spell_premise(fact, term), site.bounds)
+
+
+def _open_sites(term: Term, heads: Container[Head], bounds: tuple[Bound, ...]) -> Iterator[_Site]:
+    """The subterms with these heads, inner ones first."""
+    if isinstance(term, Bind):
+        for domain in term.domains:
+            yield from _open_sites(domain, heads, bounds)
+        if any(read_head(part) in heads for part in subterms(term.body)):
+            own, body = open_bind(term)
+            yield from _open_sites(body, heads, (*bounds, *own))
+    else:
+        for part in children(term):
+            yield from _open_sites(part, heads, bounds)
+    if read_head(term) in heads:
+        yield _Site(term, bounds)
+
+
+def _generalise(fact: Fact, bounds: Sequence[Bound]) -> Fact:
+    """A domain gives its variable a type and a trigger.  An image gives neither, so it is left out."""
+    for bound in reversed(bounds):
+        if bound.symbol in fact.term.free:
+            fact = rules.generalise(fact, (Bound(bound.symbol, None) if is_image(bound.domain) else bound,))
+    return fact
+
+
+def _spell_premise(fact: Fact, term: Term) -> Fact:
+    """The premise of the axiom of CHOOSE is discharged only if a law concludes it with the same names."""
+    return (
+        spell_like(fact, bind(Binder.EXISTS, *open_bind(term))) if is_choose(term) and not term.free else fact
+    )
+
+
+def _make_arbitrary(variable: Symbol) -> Term:
+    """A value for a variable that only another trigger of the law uses."""
+    return lambda_([fresh("x") for _ in range(variable.arity)], Num(0)) if variable.arity else Num(0)
+
+
+@lru_cache(64)
+def _read_laws(module: str, visible: frozenset[Symbol]) -> Mapping[Head, Sequence[_Law]]:
+    """The laws by the heads of their triggers, in the order of the module."""
+    laws: dict[Head, list[_Law]] = {}
+    with at_most(sys.maxsize, "read the laws"):  # the caller's budget must not depend on what is cached
+        for name, statement in read_statements(module).items():
+            assert isinstance(statement.goal, Let), f"{name} has no trigger"
+            for definition in open_let(statement.goal)[0]:
+                trigger = expand_definitions(module, visible, definition.body)
+                laws.setdefault(read_head(trigger), []).append(
+                    _Law(name, (*declared_in(statement),), trigger)
+                )
+    return laws
+
+
+@lru_cache(4096)  # obligations share most of their hypotheses
+def _list_heads(formula: Term) -> frozenset[Head]:
+    with at_most(sys.maxsize, "read a fact"):  # the caller's budget must not depend on what is cached
+        return frozenset(map(read_head, subterms(formula)))
+
+
+@lru_cache(4096)
+def _list_operators(formula: Term) -> frozenset[str]:
+    heads = _list_heads(formula)
+    return frozenset(h.name if isinstance(h, Symbol) else h.value for h in heads if not isinstance(h, type))
