@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Final
 
 import tlaverify
-from tlaverify.encodings.lemmas import _MODULES, _statements
+from tlaverify.encodings.lemmas import _MODULES, read_statements
 from tlaverify.solvers.z3_library import load_library
 
 _ON_DEMAND: Final = (
@@ -47,4 +47,4 @@ for _name in _ON_DEMAND:
 _import_program()
 _start_z3()
 for _name in _MODULES:
-    _statements(_name)
+    read_statements(_name)
