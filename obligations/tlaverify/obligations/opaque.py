@@ -5,19 +5,22 @@ are the largest rigid subterms, which have the same value in every state of the 
 
 This is sound: for given values of these arguments, the value of the pattern only depends on the behaviour,
 which is the same for all formulas of one obligation.  Terms with the same pattern share the symbol.
+
+For ``Sent(p, m) == m \\in box(p)'``, the call ``Sent(c, x)`` depends only on the present value of x.  So x is
+an argument, too, although it is flexible.
 """
 
 from contextlib import suppress
 
-from tlaverify.kernel.binders import ScopeError, abstract_subterms
+from tlaverify.kernel.binders import ScopeError, abstract_subterms, fresh
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATOR_LEVEL, is_formula, is_operator
-from tlaverify.kernel.rewrite import canonical, map_children
+from tlaverify.kernel.rewrite import canonical, map_children, substitute
 from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_variable
-from tlaverify.kernel.term import Apply, Bind, Kind, Let, Level, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Kind, Let, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.prime import distribute_prime
 from tlaverify.obligations.replace import symbols_of
 
@@ -72,7 +75,7 @@ class Opaque:
                 if term.op.name in OPERATOR_LEVEL:
                     return self._abstract(term)
             elif not self._is_function(term):
-                return self._abstract(term)
+                return self._abstract_call(term)
         return map_children(term, self.hide)
 
     def _hide_primed(self, term: Apply) -> Term:
@@ -102,6 +105,21 @@ class Opaque:
         if definition is None:
             return term.op.level is Level.CONSTANT
         return len(definition.leibniz) == len(term.args) and all(definition.leibniz)
+
+    def _abstract_call(self, call: Apply) -> Term:
+        """Like ``_abstract``.  An argument that the operator reads only in this state may be flexible."""
+        definition = self._definitions.get(call.op) if call.op.kind is Kind.DEFINED else None
+        if definition is None or definition.recursive or any(map(is_operator, call.args)):
+            return self._abstract(call)
+        if len(definition.leibniz) != len(call.args):
+            return self._abstract(call)
+        values: dict[Symbol, Term] = {}
+        args = list(call.args)
+        for n, (argument, is_leibniz) in enumerate(zip(call.args, definition.leibniz, strict=True)):
+            if is_leibniz and not is_rigid(argument):
+                values[variable := fresh("v")] = self.hide(argument)
+                args[n] = ref(variable)
+        return substitute(self._abstract(Apply(call.op, tuple(args))), values)
 
     def _abstract(self, term: Term) -> Term:
         operator, args = abstract_subterms(term, _is_rigid_value, shared=False)

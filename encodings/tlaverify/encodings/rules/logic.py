@@ -9,7 +9,7 @@ from tlaverify.encodings.rules.by_form import equal, strict
 from tlaverify.encodings.smt import FALSE, TRUE, Expr, U
 from tlaverify.encodings.twins import name_mark
 from tlaverify.encodings.types import ANY, BoolT
-from tlaverify.encodings.values import BoolVal, IntVal, SetVal, StrVal, UVal, Value
+from tlaverify.encodings.values import BoolVal, IntVal, IteVal, SetVal, StrVal, UVal, Value
 from tlaverify.kernel.shapes import is_variable
 from tlaverify.kernel.term import Apply, Bind, Term, builtin, is_builtin, ref
 from tlaverify.obligations.recursion import IS_SEQUENCE
@@ -74,7 +74,9 @@ def _eq_as_values(enc: Encoder, a: Value, b: Value) -> Value:
 
 
 def _is_set_and_opaque(a: Value, b: Value) -> bool:
-    """Whether ``a`` is given by its elements and ``b`` has no form."""
+    """Whether ``a`` is given by its elements, at least in one case, and ``b`` has no form."""
+    if isinstance(a, IteVal):
+        return _is_set_and_opaque(a.then, b) or _is_set_and_opaque(a.other, b)
     return isinstance(a, SetVal) and isinstance(b, UVal)
 
 
