@@ -57,10 +57,11 @@ def _count_invariants(document: dict[str, Any], row: Input) -> Tally:
 
 
 def _count_obligations(document: dict[str, Any], row: Input) -> Tally:
-    summary = document.get("summary", {})
+    summaries = [part.get("summary", {}) for part in (document, document.get("cited", {}))]
     failed = (step for step in document.get("open_steps", ()) if step["verdict"] != "omitted")
     left = [step["id"] for step in failed if str(step["line"]) not in row.excused.split()]
-    return Tally(summary.get("proved", 0), summary.get("obligations", 0), left)
+    proved = sum(summary.get("proved", 0) for summary in summaries)
+    return Tally(proved, sum(summary.get("obligations", 0) for summary in summaries), left)
 
 
 _COUNTS: Final[dict[str, Callable[[dict[str, Any], Input], Tally]]] = {
