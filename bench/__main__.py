@@ -28,7 +28,7 @@ SCRIPTS: Final = {
         "gate_drill": "delete guards and make harmless edits, and see what the gate says",
         "drill_missing": "delete citations at random, and see whether they are named again",
         "infer_mutants": "refute the research protocols without one of their guards",
-        "ablate": "record what each stage of verify infer contributes, or switch one off",
+        "ablate": "sum up what each tactic and stage has contributed to a trace",
         "ablate_tactics": "find an input that needs each tactic of verify inductive",
         "portable": "generate proofs, and count what SANY and tlapm accept",
         "repair_drill": "edit specifications at random, and repair their proofs",

@@ -26,6 +26,7 @@ from tlaverify.induction.table import loop
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.run import check_candidate
+from tlaverify.induction.table.tactics.order import Tactic
 from tlaverify.kernel.structs import replace
 from tlaverify.report.schemas import read_schema
 
@@ -372,7 +373,7 @@ def test_a_tactic_cannot_rest_on_something_open(
         names = ("Next", "Lemma1", "Lemma2", "Lemma3")
         yield replace(table.graph.plans[key], draft=ByProof((fact,), names))
 
-    monkeypatch.setattr(loop, "COSTLY", [cite_fact])
+    monkeypatch.setattr(loop, "ORDER", (*loop.ORDER, Tactic(cite_fact)))
     with Prover(api.Options(jobs=1, budget=0.02)) as prover:
         question = Question(Path("Powers.tla"), lemmas=lemmas)
         table = check_candidate(question, prover, InductiveOptions(), Workspace())

@@ -1,60 +1,137 @@
-"""The loop tries cheap proofs first, and does no work that no open cell needs."""
+"""The order in which cells are decided, as ``--trace`` shows it."""
 
+import json
+import shutil
 from collections.abc import Callable
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 
 import pytest
+from commands import Finished
 
-from tlaverify.frontends.cli.start import run
+pytestmark = pytest.mark.slow
 
-Ask = Callable[[str], Any]
+type Run = Callable[[str], Finished]
+type Traced = Callable[[str], tuple[Finished, list[dict[str, Any]]]]
 
-
-def write_checklist(labels: int, broken: int | None = None) -> None:
-    """Each label has an action and a conjunct.  The action ``broken`` forgets to count."""
-    lines = ["---- MODULE Steps ----", "EXTENDS Naturals", "CONSTANT Proc", "VARIABLES pc, n"]
-    lines.append(r"Init == pc = [p \in Proc |-> 0] /\ n = [p \in Proc |-> 0]")
-    for i in range(labels):
-        count = "n" if i == broken else "[n EXCEPT ![p] = @ + 1]"
-        lines.append(rf"Step{i}(p) == pc[p] = {i} /\ pc' = [pc EXCEPT ![p] = {i + 1}] /\ n' = {count}")
-        lines.append(rf"At{i} == \A p \in Proc : pc[p] = {i} => n[p] = {i}")
-    lines.append(r"Next == \E p \in Proc : " + r" \/ ".join(f"Step{i}(p)" for i in range(labels)))
-    lines.append(r"TypeOK == pc \in [Proc -> Nat] /\ n \in [Proc -> Nat]")
-    lines.append("Inv == " + r" /\ ".join(["TypeOK", *(f"At{i}" for i in range(labels))]))
-    Path("Steps.tla").write_text("\n".join([*lines, "===="]), encoding="utf-8")
-
-
-def test_an_easy_table_needs_about_one_query_for_each_column(ask: Ask) -> None:
-    write_checklist(12)
-    found = ask("Steps.tla -p Inv")
-    assert found["exit"] == 0 and len(found["cells"]) == 13 * 14
-    assert found["asked"] <= 14 + 6
-    assert not found["constants"], "no cell needed small constants"
-
-
-@pytest.mark.slow
-def test_one_false_cell_does_not_keep_the_others_open(ask: Ask) -> None:
-    write_checklist(8, broken=5)
-    found = ask("Steps.tla -p Inv")
-    assert found["exit"] == 10 and found["false"] == {"At6/Step5"}
-    assert sum(cell["status"] == "proved" for cell in found["cells"].values()) == len(found["cells"]) - 1
+DATA = Path(__file__).parents[3] / "data" / "induction"
+DESKS = r"""---- MODULE Desks ----
+EXTENDS Integers
+CONSTANT Desk
+VARIABLES waiting, served, lamp, clock
+vars == <<waiting, served, lamp, clock>>
+Init == waiting = [d \in Desk |-> 0] /\ served = [d \in Desk |-> 0] /\ lamp = FALSE /\ clock = 0
+Arrive(d) == waiting' = [waiting EXCEPT ![d] = @ + 1] /\ UNCHANGED <<served, lamp, clock>>
+Serve(d) == /\ served[d] < waiting[d]
+            /\ served' = [served EXCEPT ![d] = @ + 1]
+            /\ UNCHANGED <<waiting, lamp, clock>>
+Tick == clock' = clock + 1 /\ lamp' = ~lamp /\ UNCHANGED <<waiting, served>>
+Next == Tick \/ \E d \in Desk : Arrive(d) \/ Serve(d)
+Spec == Init /\ [][Next]_vars
+Queues == waiting \in [Desk -> Nat] /\ served \in [Desk -> Nat]
+Clock == clock \in Nat
+Lamp == lamp \in BOOLEAN
+Behind == \A d \in Desk : served[d] <= waiting[d]
+Short == \A d \in Desk : waiting[d] < 2
+Slow == \A d \in Desk : served[d] < 2
+Inv == Queues /\ Clock /\ Lamp /\ Behind
+====
+"""
 
 
-@pytest.mark.slow
-def test_a_proof_file_keeps_its_added_types_although_no_cell_needs_them(ask: Ask) -> None:
-    module = ["---- MODULE Up ----", "EXTENDS Integers", "VARIABLES x, y", "Init == x = 0 /\\ y = 0"]
-    module += ["Next == x' = x + 1 /\\ y' = y", "Inv == y = 0", "CONSTANT Unused", "===="]
-    Path("Up.tla").write_text("\n".join(module), encoding="utf-8")
-    assert ask("Up.tla -p Inv")["added_types"] is None
-    assert ask("Up.tla -p Inv --only Types")["added_types"] == "Types"
-    assert ask("Up.tla -p Inv --write")["added_types"] == ask("Up.tla -p Inv")["added_types"] == "Types"
+@pytest.fixture
+def traced(run_verify: Run, tmp_path: Path) -> Traced:
+    (tmp_path / "Desks.tla").write_text(DESKS, encoding="utf-8")
+
+    def run(command: str) -> tuple[Finished, list[dict[str, Any]]]:
+        done = run_verify(f"{command} --jobs 1 --trace tried.jsonl")
+        lines = (tmp_path / "tried.jsonl").read_text(encoding="utf-8").splitlines()
+        return done, [json.loads(line) for line in lines]
+
+    return run
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("module", ["Stamps", "TopStamps"])
-def test_witnesses_in_other_conjuncts_do_not_mislead_a_cell(ask: Ask, module: str) -> None:
-    found = ask(f"{module}.tla -p Inv")
-    assert found["exit"] == 0 and found["added_types"] is None
-    found = ask(f"{module}.tla -p Inv --write")
-    assert run(["check", found["written"], "--only", "proofs", "--jobs", "1", "--no-cache"]) == 0
+def select(entries: list[dict[str, Any]], **wanted: str) -> list[str]:
+    return [entry["cell"] for entry in entries if wanted.items() <= entry.items()]
+
+
+def test_the_trace_has_the_cell_the_tactic_the_work_and_the_result(traced: Traced) -> None:
+    done, entries = traced("inductive Desks.tla -p Inv --no-cache")
+    assert done.code == 0
+    assert {tuple(entry) for entry in entries} == {("cell", "tactic", "work", "result")}
+    assert all(entry["work"] > 0 for entry in entries)
+    columns = select(entries, tactic="prove_column", result="proved")
+    assert columns == ["/Tick", "/Arrive", "/Serve", "/Init", "/stuttering"]
+
+
+def test_each_tactic_goes_over_all_cells_and_unaffected_ones_share_a_step(traced: Traced) -> None:
+    done, entries = traced("inductive Desks.tla -p Inv --no-cache --without prove_column")
+    assert done.code == 0
+    proving = [entry["tactic"] for entry in entries if not entry["tactic"].startswith("decide")]
+    assert [tactic for tactic, _ in groupby(proving)] == ["preserve_unaffected", "assume_own_conjunct"]
+    alone = select(entries, tactic="assume_own_conjunct")
+    assert "Behind/Serve" in alone
+    assert not {"Behind/Tick", "Clock/Serve", "Lamp/Arrive"}.intersection(alone)
+
+
+def test_a_false_cell_is_refuted_before_all_columns_are_tried(traced: Traced) -> None:
+    done, entries = traced("inductive Desks.tla -p Inv -p Short --no-cache")
+    assert done.code == 10
+    assert select(entries, result="counterexample") == ["Short/Arrive"]
+    cells = [entry["cell"] for entry in entries]
+    assert cells.index("Short/Arrive") < cells.index("/Init")
+
+
+def test_types_wait_for_a_cell_that_needs_them_and_keep_the_proofs(traced: Traced) -> None:
+    done, _ = traced("inductive Desks.tla -p Queues -p Behind --no-cache --json")
+    assert done.code == 0
+    assert [row["name"] for row in done.json["conjuncts"]] == ["Queues", "Behind"]
+
+    done, entries = traced("inductive Desks.tla -p Queues -p Behind -p Slow --no-cache --json")
+    assert done.code == 10
+    assert [row["name"] for row in done.json["conjuncts"]] == ["Types", "Queues", "Behind", "Slow"]
+    assert select(entries, result="counterexample") == ["Slow/Serve"]
+    proved = select(entries, result="proved")
+    assert "/Tick" in proved
+    assert len(proved) == len(set(proved))
+
+
+def test_a_round_with_one_more_lemma_works_no_more_than_a_cold_one(traced: Traced) -> None:
+    more = "inductive Desks.tla -p Inv --lemma 'clock + 1 > 0' --json"
+    cold, cold_entries = traced(f"{more} --no-cache")
+    traced("inductive Desks.tla -p Inv --cache-dir cache")
+    warm, warm_entries = traced(f"{more} --cache-dir cache")
+    assert cold.code == warm.code == 0
+    assert select(warm_entries) == select(cold_entries)
+
+
+@pytest.mark.parametrize("name", ["Chain", "Parcels", "Polls"])
+def test_infer_begins_with_the_table(name: str, traced: Traced, run_verify: Run, tmp_path: Path) -> None:
+    shutil.copy(DATA / f"{name}.tla", tmp_path)
+    done, entries = traced(f"infer {name}.tla -p IndInv --no-cache --write Proof.tla")
+    assert done.code == 0
+    assert entries[-1] | {"work": 0} == {"cell": "IndInv", "tactic": "table", "work": 0, "result": "proved"}
+    assert run_verify("check Proof.tla --only proofs --no-cache").code == 0
+
+
+def test_the_table_of_infer_drops_a_false_invariant(traced: Traced) -> None:
+    done, _ = traced("infer Desks.tla -p Inv -p Short -p Slow --no-cache --json --without no-lemmas")
+    assert done.code == 10
+    statuses = {check["name"]: check["status"] for check in done.json["checks"] if check["selected"]}
+    assert statuses == {"Inv": "proved", "Short": "violated", "Slow": "violated"}
+
+
+@pytest.mark.parametrize(
+    ("flags", "message"),
+    [
+        ("--trace Desks.tla", "must end with .jsonl"),
+        ("--trace missing/tried.jsonl", "No such file"),
+        ("--without guessing", "no such tactic"),
+    ],
+)
+def test_refused_flags(flags: str, message: str, run_verify: Run, tmp_path: Path) -> None:
+    (tmp_path / "Desks.tla").write_text(DESKS, encoding="utf-8")
+    done = run_verify(f"inductive Desks.tla -p Inv {flags}")
+    assert (done.code, message in done.text) == (2, True)
+    assert (tmp_path / "Desks.tla").read_text(encoding="utf-8") == DESKS

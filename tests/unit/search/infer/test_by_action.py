@@ -10,7 +10,6 @@ from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.frontends.cli.start import run
 from tlaverify.induction.engine.checker import Checker
-from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.language.semantics.load import load_module
@@ -53,9 +52,7 @@ def test_a_step_for_each_action(
         trials = CellTrials(Checker(prover), Workspace(), tmp_path / "Proof.tla", (tmp_path,))
         by_action = LemmaProposal((), {None: ()}, by_action={None: ((), (), ())})
         proof = GraphView(problem, trials).propose(problem, by_action)
-        assert proof.prover.prove_cells(proof, Depth.GLANCE) == (
-            CellKey("Counted", 1) if open_steps else None
-        )
+        assert proof.prove_cells(budget=0) == (CellKey("Counted", 1) if open_steps else None)
     assert proof.graph.find_inductive_subset() == ([] if open_steps else ["Types", "Counted"])
     text = proof.write_module().text()
     assert "<2>2. Types /\\ (\\E d \\in Desk : \\E n \\in {1, 2} : Serve(d, n)) => Types'" in text

@@ -18,6 +18,7 @@ from tlaverify.kernel.structs import list_fields, replace
 from tlaverify.models.states.tlc.record import ModelRecord
 lazy from tlaverify.api.check_request import ModelTask
 lazy from tlaverify.api.settings import Settings
+lazy from tlaverify.frontends.cli.output.trace_file import record_trace
 lazy from tlaverify.models.modelcheck.resources import Simulation
 
 _SYMBOLIC_DEPTH: Final = 10
@@ -92,6 +93,14 @@ class ProofFlags(Flags):
         "ADDRESS", "Prove and explore on the workers of the Dask scheduler at tcp://HOST:PORT."
     )
     output_format: str | None = option("FORMAT", "text, json, jsonl, github, junit, sarif or markdown.")
+
+
+@dataclass(frozen=True, slots=True)
+class SearchFlags(ProofFlags):
+    """The flags of commands that decide cells or search for lemmas."""
+
+    trace: Path | None = option("FILE", "Record each attempt at a cell, as a line of JSON.")
+    without: list[str] | None = option("NAME", "Do not use this tactic of the trace; may be repeated.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -252,6 +261,9 @@ def run_command(command: Callable[[Sequence[str], Any], int], selectors: Sequenc
     if limit is not None and not limit > 0:
         raise UsageProblem(f"--time-limit: must be positive, not {limit:g}")
     listen(limit)
+    if isinstance(flags, SearchFlags) and (flags.trace or flags.without):
+        with record_trace(flags.trace, flags.without or ()):
+            return command(tuple(selectors), flags)
     return command(tuple(selectors), flags)
 
 

@@ -13,7 +13,7 @@ from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.module_files import check_module_name
 from tlaverify.check.session.usage import UsageProblem, usage_problems
 from tlaverify.frontends.cli.config import find_configuration, read_settings
-from tlaverify.frontends.cli.flags import ModelFlags, ProofFlags, option, switch
+from tlaverify.frontends.cli.flags import ModelFlags, SearchFlags, option, switch
 from tlaverify.frontends.cli.output.console import Console, open_console
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
@@ -40,7 +40,7 @@ _REPORTS: Final = (".html", ".json")
 
 
 @dataclass(frozen=True, slots=True)
-class InductiveFlags(ModelFlags, ProofFlags):
+class InductiveFlags(ModelFlags, SearchFlags):
     """The flags of ``verify inductive``."""
 
     UNLISTED = ("keywords", "expect_violation")

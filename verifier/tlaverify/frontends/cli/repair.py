@@ -26,7 +26,7 @@ from tlaverify.check.session.selection.selectors import PathSelector
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.config import read_settings
 from tlaverify.frontends.cli.diagnoses import list_diagnoses
-from tlaverify.frontends.cli.flags import ProofFlags, option, switch
+from tlaverify.frontends.cli.flags import SearchFlags, option, switch
 from tlaverify.frontends.cli.output.console import Console, open_console
 from tlaverify.frontends.cli.output.reply import asked_for, reply
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
@@ -45,7 +45,7 @@ _THEOREM: Final = re.compile(r"\b(?:THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
 
 
 @dataclass(frozen=True, slots=True)
-class RepairFlags(ProofFlags):
+class RepairFlags(SearchFlags):
     """The flags of ``verify repair``."""
 
     UNLISTED = ("keywords", "fail_fast")

@@ -20,6 +20,7 @@ from tlaverify.induction.finite.constants import FixedConstants
 from tlaverify.induction.finite.problem import FixedSystem, evaluate_claim, show_briefly
 from tlaverify.induction.graph.cells import INIT, CellKey, deduplicate
 from tlaverify.kernel.mentions import symbols_under
+from tlaverify.kernel.meter import METER, Operation, charge
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
@@ -39,6 +40,8 @@ _MESSAGES_PER_COLUMN: Final = 8
 _BRIEF_MEMORY: Final = 500
 _BRIEF_BUDGET: Final = 0.02
 """A brief task gives up after about a second, as a quick proof for every size may then be cheaper."""
+
+type _Answers = list[tuple[str, int, FiniteAnswer]]
 
 
 class CellDecision(Struct, frozen=True):
@@ -111,6 +114,7 @@ class CellDecider(Struct, frozen=True, dict=True):
         ]
         found: dict[CellKey, dict[int, CellDecision]] = {key: {} for key in keys}
         decisions: dict[CellKey, CellDecision] = {}
+        work: dict[int, int] = {}
 
         def record(index: int, key: CellKey, answer: FiniteAnswer) -> None:
             if index not in found[key]:
@@ -119,9 +123,10 @@ class CellDecider(Struct, frozen=True, dict=True):
                     decisions[key] = _combine([*found[key].values()])
                     on_decision(key, decisions[key])
 
-        def receive(index: int, result: list[tuple[str, int, FiniteAnswer]] | CallFailure) -> None:
+        def receive(index: int, result: tuple[_Answers, int] | CallFailure) -> None:
             if not isinstance(result, CallFailure):
-                for name, number, answer in result:
+                answers, work[index] = result
+                for name, number, answer in answers:
                     record(index, CellKey(name, number), answer)
                 return
             reason = f"{INTERNAL_ERROR}: {result.reason}" if result.is_defect else result.reason
@@ -131,6 +136,7 @@ class CellDecider(Struct, frozen=True, dict=True):
                     record(index, CellKey(name, column.number), unknown)
 
         run_calls([WorkerCall(_decide_in_groups, task) for task in tasks], self.prover.pool, receive)
+        charge(Operation.SOLVER_MICROSECOND, sum(work.values()) // Operation.SOLVER_MICROSECOND)
         return decisions
 
     def replay(self, invariant: Mapping[str, Term], key: CellKey, step: ConfirmedStep) -> CellDecision | None:
@@ -253,16 +259,20 @@ def _list_disjuncts(formula: Term, system: TransitionSystem) -> list[Term]:
     return [case for part in head.args for case in _list_disjuncts(part, system)]
 
 
-def _decide_in_groups(task: CellsTask) -> Iterator[list[tuple[str, int, FiniteAnswer]]]:
-    """A message takes as long as an easy cell, so the cells of a long column share one, until one fails."""
+def _decide_in_groups(task: CellsTask) -> Iterator[tuple[_Answers, int]]:
+    """Yield answers, and the work so far.
+
+    A message takes as long as an easy cell, so the cells of a long column share one, until one fails.
+    """
+    began = METER.spent
     longest = max(len(column.conjuncts) for column in task.columns)
-    group: list[tuple[str, int, FiniteAnswer]] = []
+    group: _Answers = []
     for name, number, answer in decide_columns(task):
         group.append((name, number, answer))
         if len(group) > longest // _MESSAGES_PER_COLUMN or answer.result is not FiniteResult.HOLDS:
-            yield group
+            yield group, METER.spent - began
             group = []
-    yield group
+    yield group, METER.spent - began
 
 
 def _combine(decisions: Sequence[CellDecision]) -> CellDecision:

@@ -9,8 +9,9 @@ Nothing here is trusted: the text that the writer returns is checked and certifi
     scope         the definitions, assumptions and auxiliary theorems that a step can name
     sizes         the first choice of theorems about finite sets
     builder       the step for the plan of a cell
-    attempts      other plans for a cell that has failed
-    prover        ``prove_cells``, which tries the plans of each cell
+    attempts      the efforts and assumptions of an attempt
+    plans         tries plans for cells
+    prover        remembers the attempts at all graphs of a system
     writer        the module for a graph and an outline
     trials        the obligations of a text, and their results
     minimise      the citations that a step needs

@@ -39,18 +39,29 @@ _UNSORTED: Final = {*STANDARD_MODULE, "REC", "RECSET", "Cardinality"}
 class CellBuilder:
     """Builds the cells of a graph for the module ``name``.  The graph must have all its rows.
 
+    reserved                 names that its own units must not have, because they will join another module.
     whole                    the name of the conjunction of the rows.
     initiation, consecution  the names of the lemmas that prove it inductive.
     step_lemma               the name of the lemma about the step goals; without any, that of the consecution.
     safe                     the name of the last theorem.
     """
 
-    def __init__(self, problem: Problem, graph: ProofGraph, name: str, operators: OperatorTheorems) -> None:
+    def __init__(
+        self,
+        problem: Problem,
+        graph: ProofGraph,
+        name: str,
+        operators: OperatorTheorems,
+        *,
+        reserved: Collection[str] = (),
+    ) -> None:
         self.problem: Final = problem
         self.graph: Final = graph
         self.scope: Final = ProofScope(problem, graph, name, operators)
+        self.scope.taken.update(reserved)
         self.outline: Final = self.scope.outline
-        names = [pick_unused_name(preferred, self.scope.taken) for preferred in THEOREMS]
+        preferred = (f"Table{name}" if name in reserved else name for name in THEOREMS)
+        names = [pick_unused_name(name, self.scope.taken) for name in preferred]
         self.whole, self.initiation, self.consecution, self.step_lemma, self.safe = names
         if not graph.select(Role.STEP_GOAL):
             self.step_lemma = self.consecution

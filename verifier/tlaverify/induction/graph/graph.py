@@ -197,6 +197,11 @@ class ProofGraph(ConjunctGraph[GraphRow]):
         return houdini(self.rows, list_failing)
 
 
+def read_exported_names(system: TransitionSystem) -> NamesAt:
+    """The names that a proof can use.  It extends the system's module, so it does not see the LOCAL ones."""
+    return NamesAt(system.module.scope, system.module.exports)
+
+
 def print_formula(formula: Term, system: TransitionSystem, width: int = WIDTH - 4) -> str:
-    """The text of a formula in the system's module; by default, as the indented body of a definition."""
-    return Writer(NamesAt(system.module.scope), width).clause(formula)
+    """The text of a formula in a proof about the system; by default, as the indented body of a definition."""
+    return Writer(read_exported_names(system), width).clause(formula)

@@ -17,12 +17,13 @@ from tlaverify.induction.graph.facts.helpers import (
 from tlaverify.induction.graph.facts.laws import read_laws
 from tlaverify.induction.graph.facts.operators import OPERATORS, OperatorTheorems
 from tlaverify.induction.graph.facts.selections import SELECT_SEQ, write_selection_units
-from tlaverify.induction.graph.graph import ProofGraph
+from tlaverify.induction.graph.graph import ProofGraph, read_exported_names
 from tlaverify.induction.graph.outline import (
     Outline,
     SystemText,
     name_assumption,
     write_added_assumption,
+    write_instance,
     write_unnamed_assumption,
 )
 from tlaverify.induction.graph.sizes import mentions_sizes
@@ -38,8 +39,8 @@ from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, conjunction, is_builtin, negation, ref
 from tlaverify.language.semantics.clashes import COPY
 from tlaverify.language.semantics.load import library_modules
-from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
+from tlaverify.language.semantics.scope import Defined
 from tlaverify.models.systems.actions import above_actions
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import is_unbounded_choice
@@ -64,9 +65,12 @@ class ProofScope:
 
     def __init__(self, problem: Problem, graph: ProofGraph, name: str, operators: OperatorTheorems) -> None:
         self._operators = operators
-        self._problem, self._graph, self._system = problem, graph, problem.system
-        system, added = problem.system, problem.additions
-        self._names: Final = NamesAt(system.module.scope)
+        self._problem = problem
+        self._graph = graph
+        self._system = problem.system
+        system = problem.system
+        added = problem.additions
+        self._names: Final = read_exported_names(system)
         self._formulas: Final = [system.init, system.next, *(row.formula for row in graph.rows.values())]
         self.taken: Final = {*system.module.scope.names, *graph.rows}
         self._imported: Final[dict[Symbol, str]] = {}
@@ -75,6 +79,7 @@ class ProofScope:
         extends = deduplicate((added.module or system.module.name, "TLAPS", *added.extends))
         self.outline: Final = Outline(name, extends, self._write_system())
         self._import_sums()
+        self._repeat_local_instances()
         self.optional: Final[dict[Term, str]] = {}
         self.family_facts: Final[dict[str, Term]] = {}
         self.outsiders: Final = dict(self._find_outsiders())
@@ -200,6 +205,26 @@ class ProofScope:
                 module = symbol.scope.removesuffix(COPY)
                 if is_hidden and module in library_modules() and symbol.name not in self.taken:
                     self._imported[symbol], libraries[symbol.name] = symbol.name, (module,)
+
+    def _repeat_local_instances(self) -> None:
+        """Name the operators that the user's modules have only from a LOCAL INSTANCE, by a new instance.
+
+        Without parameters, all instances of a module have the same operators.
+        """
+        system = self._system
+        own = (system.own[symbol].body for symbol in self._symbols if symbol in system.own)
+        todo = [symbol for text in (*self._formulas, *own) for symbol in symbols_in(text)]
+        instances: dict[str, str] = {}
+        for symbol in todo:  # grows during the iteration
+            if symbol.kind is not Kind.DEFINED or self.name_symbols([symbol]):
+                continue
+            if (symbol.scope, symbol.name) in _AXIOMATISED or not (home := _find_home(symbol, system)):
+                continue
+            if home not in instances:
+                instances[home] = take_unused_name(f"Local{home}", self.taken)
+                self.add_units([write_instance(instances[home], home)])
+            self._imported[symbol] = f"{instances[home]}!{symbol.name}"
+            todo += (s for s in symbols_in(system.definitions[symbol].body) if s.scope == symbol.scope)
 
     def _add_assumptions(self) -> list[str]:
         """State the added assumptions, and a lemma for each unnamed one.  Returns all names."""
@@ -355,6 +380,16 @@ class ProofScope:
 @lru_cache(512)  # each trial proof asks for the same actions and conjuncts
 def _list_symbols(term: Term, system: TransitionSystem) -> tuple[Symbol, ...]:
     return tuple(symbols_in(term, system.definitions))
+
+
+def _find_home(symbol: Symbol, system: TransitionSystem) -> str:
+    """The name of a module without parameters that exports the definition; empty if there is none."""
+    for module in system.module.imported:
+        entry = module.exports.get(symbol.name)
+        is_exported = isinstance(entry, Defined) and entry.definition.symbol == symbol
+        if is_exported and not (module.constants or module.variables or module.outer):
+            return module.name
+    return ""
 
 
 def _list_named_conjuncts(formulas: Iterable[Term], system: TransitionSystem) -> Iterator[Symbol]:

@@ -21,13 +21,12 @@ from tlaverify.induction.graph.cells import (
     end_with_qed,
     join_steps,
 )
-from tlaverify.induction.graph.graph import ConjunctGraph, GraphRow, Role
+from tlaverify.induction.graph.graph import ConjunctGraph, GraphRow, Role, read_exported_names
 from tlaverify.induction.graph.outline import InductionLemmas, Outline
 from tlaverify.induction.graph.written import WrittenGraph
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Level
-from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import called
 from tlaverify.models.systems.system import TransitionSystem
 
@@ -240,7 +239,8 @@ def _list_actions_once(proof: StepsProof, system: TransitionSystem) -> StepsProo
     cited = [step.proof for step in proof.steps if isinstance(step.proof, ByProof)]
     if len(cited) < len(proof.steps):  # a QED over cases must not see the actions
         return proof
-    names, stated = NamesAt(system.module.scope), symbols_in(system.next)
+    names = read_exported_names(system)
+    stated = symbols_in(system.next)
     actions = {called(s, names) for s in system.own if s.level is Level.ACTION and s not in stated}
     listed = Counter(name for by in cited for name in by.definitions if name in actions)
     shared = [name for name, count in listed.items() if count >= _MIN_STEPS_FOR_USE]

@@ -123,7 +123,7 @@ class QuestionContext:
         return certify_module(asked, proof, results, self.prover, name=theorem, granted=granted).objection
 
     @cached_property
-    def _goals(self) -> tuple[SafetyGoal, ...]:
+    def goals(self) -> tuple[SafetyGoal, ...]:
         """The invariants of the subject."""
         formulas = (c.formula for c in self.subject.checks if c.kind is CheckKind.INVARIANT and c.formula)
         return tuple(make_goal(self.subject.program.main, formula) for formula in formulas)
@@ -161,7 +161,7 @@ class QuestionContext:
     def _make_first_problems(self, from_model: tuple[Term, ...]) -> list[Problem]:
         system, additions = self.open_system(from_model)
         self._typing = choose_typing(system, self.question.typing, additions, partial=True)
-        return [make_problem(system, goal, self._typing, additions) for goal in self._goals or [NO_GOAL]]
+        return [make_problem(system, goal, self._typing, additions) for goal in self.goals or [NO_GOAL]]
 
     def make_problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
         """The problem for a goal, with these assumptions from the TLC model."""
@@ -174,7 +174,7 @@ class QuestionContext:
             system, additions = self.open_system(from_model, (Apply(IS_FINITE, (builtin("{}"),)),))
         if self._typing is None:  # all properties share it
             self._typing = choose_typing(system, self.question.typing, additions, partial=True)
-        goals = (make_problem(system, g, self._typing) for g in dict.fromkeys((*self._goals, goal)))
+        goals = (make_problem(system, g, self._typing) for g in dict.fromkeys((*self.goals, goal)))
         problem = make_problem(system, goal, self._typing, additions)
         return replace(problem, related=tuple(p.searched for p in goals))
 

@@ -1,8 +1,9 @@
-"""Split the next-state relation into the columns of a table, and name them.
+"""Split the next-state relation into the columns of a table, name them, and select cells.
 
 Every step of the relation is a step of some column.  A result for fixed constants relies on that.
 """
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
@@ -10,6 +11,8 @@ from typing import Literal
 
 from msgspec import Struct
 
+from tlaverify.induction.graph.cells import CellKey
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definitions
@@ -43,6 +46,33 @@ def list_columns(system: TransitionSystem) -> tuple[Column, ...]:
         seen[name] += 1
         actions.append(Column(f"{name}#{seen[name]}" if total[name] > 1 else name, "action", action))
     return Column("Init", "init"), *actions, Column("stuttering", "stuttering")
+
+
+def select_cells(
+    rows: Sequence[str], columns: Sequence[Column], only: Sequence[str], added: str = ""
+) -> list[CellKey]:
+    """The cells that match a ``ROW``, ``COLUMN`` or ``ROW/COLUMN``; all if there is no pattern.
+
+    added  the row of added types.  All its cells are selected, because every other cell assumes it.
+
+    A name also matches its numbered parts.  Raises DiagnosticError if a pattern matches nothing.
+    """
+    keys = [CellKey(name, number) for name in rows for number in range(len(columns))]
+
+    def matches(key: CellKey, pattern: str) -> bool:
+        column = columns[key.column].name
+        row_names = {key.conjunct, re.sub(r"(_\d+)+$", "", key.conjunct)}
+        column_names = {column, re.sub(r"[#(].*", "", column)}
+        row, slash, action = pattern.partition("/")
+        if slash:
+            return row in {"", *row_names} and action in {"", *column_names}
+        return pattern in row_names | column_names
+
+    for pattern in only:
+        if not any(matches(key, pattern) for key in keys):
+            hints = f"the rows are {', '.join(rows)}", f"the columns are {', '.join(c.name for c in columns)}"
+            raise DiagnosticError([Diagnostic("usage", f"--only {pattern} matches no cell", hints=hints)])
+    return [key for key in keys if not only or key.conjunct == added or any(matches(key, p) for p in only)]
 
 
 def _name_action(action: Action) -> str:

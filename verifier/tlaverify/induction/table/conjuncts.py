@@ -8,7 +8,7 @@ A proof shows that the conjuncts are equivalent to the candidate.  A result for 
 """
 
 import re
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 
 from msgspec import Struct
 
@@ -45,17 +45,19 @@ def split_candidate(
     given: Sequence[tuple[str, Term]],
     kept: Container[str] = (),
     added: Term | None = None,
+    reserved: Iterable[str] = (),
 ) -> CandidateInvariant:
     """Split named state predicates. A type invariant stays whole, and a repeated conjunct counts once.
 
     kept   the definitions that must not be expanded, because the model replaces them.
     added  types that the user has not given.  They become the first conjunct.
+    reserved  names that a new conjunct must not have.
     """
     splitter = _Splitter(system, kept)
     found: dict[Term, Conjunct] = {}
     printed = (*(action.closed for action in system.actions), *(formula for _, formula in given))
     binders = (t for t in all_subterms(printed) if isinstance(t, Bind))
-    taken = {*system.module.scope.names, *(b.symbol.name for t in binders for b in t.bounds)}
+    taken = {*system.module.scope.names, *reserved, *(b.symbol.name for t in binders for b in t.bounds)}
     for owner, formula in (part for pair in given for part in splitter.name_parts(*pair)):
         if formula not in found:
             defined = splitter.name_of(formula) == owner and owner in system.module.scope.names

@@ -20,9 +20,10 @@ from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Term
+from tlaverify.models.systems.system import TransitionSystem
 
-_SHARE_OF_GLANCE: Final = 0.04
-"""Of a brief attempt.  A glance takes a few tenths of a second."""
+_TINY_SHARE: Final = 0.04
+"""Of a brief attempt.  That takes a few tenths of a second."""
 
 
 class FixedCells(Struct, dict=True):
@@ -31,6 +32,8 @@ class FixedCells(Struct, dict=True):
     invariant    the conjuncts by their names.
     on_answer    is called after each answer.
     on_refuted   is called once for each counterexample.
+    earlier      the counterexamples of the last round.
+    may_settle   whether a cell needs no proof if its answer is as strong as the question.
     answers      of the cells without a counterexample.
     """
 
@@ -39,8 +42,11 @@ class FixedCells(Struct, dict=True):
     search: CounterexampleSearch
     on_answer: Callable[[], None]
     on_refuted: Callable[[CellKey], None]
+    earlier: Mapping[CellKey, ConfirmedStep]
+    may_settle: bool
     answers: dict[CellKey, FiniteAnswer] = field(default_factory=dict)
     refuted: dict[CellKey, Refutation] = field(default_factory=dict)
+    _is_tiny: bool = True
 
     @cached_property
     def by_cost(self) -> list[str]:
@@ -57,10 +63,11 @@ class FixedCells(Struct, dict=True):
             reverse=True,
         )
 
-    def glance(self, keys: Sequence[CellKey]) -> bool:
-        """Decide the cells if their circuit is tiny.  Returns whether that has settled them all."""
-        self.decide_briefly([key for key in keys if key not in self.answers], _SHARE_OF_GLANCE)
-        return all(key in self.answers or key in self.refuted for key in keys)
+    def decide_if_tiny(self, keys: Sequence[CellKey]) -> None:
+        """Once the circuit has been too large for one cell, it is for the others."""
+        if self._is_tiny:
+            self.decide_briefly(keys, _TINY_SHARE)
+            self._is_tiny = all(key in self.answers or key in self.refuted for key in keys)
 
     def decide_briefly(self, keys: Sequence[CellKey], share: float = 1.0) -> None:
         """Raises KeyboardInterrupt.  If the answers can settle the question, they get the full effort."""
@@ -101,10 +108,11 @@ class FixedCells(Struct, dict=True):
         found = self.decider.decide(invariant, [key], is_brief=True, cuts_numbers=True, withheld=name)
         return found[key].answer.premises if found else others
 
-    def replay(self, steps: Mapping[CellKey, ConfirmedStep], keys: Iterable[CellKey]) -> None:
+    def replay(self, keys: Iterable[CellKey]) -> None:
         """A counterexample of the last round that the new lemmas do not exclude needs no search."""
         for key in keys:
-            if key in steps and (decision := self.decider.replay(self.invariant, key, steps[key])):
+            step = self.earlier.get(key)
+            if step and (decision := self.decider.replay(self.invariant, key, step)):
                 self._record(key, decision)
 
     def _refute(self, key: CellKey, refutation: Refutation) -> None:
@@ -135,9 +143,11 @@ class FixedCells(Struct, dict=True):
         self.on_answer()
 
 
-def make_decider(context: QuestionContext, invariant: Term, only_model: bool) -> CellDecider:
+def make_decider(
+    context: QuestionContext, system: TransitionSystem, invariant: Term, only_model: bool
+) -> CellDecider:
     """Choose the constants, and split Next.  Raises DiagnosticError if the model does not fit."""
-    subject, system = context.subject, context.assume_model()[0]
+    subject = context.subject
     constants = choose_constants(system, subject.model, invariant, only_model, bool(subject.initialiser))
     for instance in constants.instances[:1] if only_model else ():
         terms = [system.init, system.next, invariant]

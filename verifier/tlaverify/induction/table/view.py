@@ -1,18 +1,16 @@
-"""Read the cells of a table from the work on them, and select those that the user asks for."""
+"""Read the cells of a table from the work on them."""
 
-import re
-from collections.abc import Mapping, Sequence
 from typing import Final
 
 from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.finite.cells import ConfirmedStep
 from tlaverify.induction.finite.decider import INTERNAL_ERROR
 from tlaverify.induction.graph.cells import NEXT, CellKey, CellPlan, deduplicate
-from tlaverify.induction.table.columns import Column, list_columns
-from tlaverify.induction.table.open_table import OpenTable
+from tlaverify.induction.table.columns import list_columns, select_cells
+from tlaverify.induction.table.filling import CandidateCells
+from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
 from tlaverify.induction.table.table import NOT_REACHED, NOT_TRIED, Cell, CellStatus
-from tlaverify.induction.table.written.table_proof import TableProof
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.sequent import Obligation
@@ -21,42 +19,18 @@ from tlaverify.kernel.term import Apply, Symbol, is_builtin
 from tlaverify.solvers.schedule.parts import parts_of
 
 
-def select_cells(
-    rows: Sequence[str], columns: Sequence[Column], only: Sequence[str], added: str = ""
-) -> list[CellKey]:
-    """The cells that match a ``ROW``, ``COLUMN`` or ``ROW/COLUMN``; all if there is no pattern.
-
-    added  the row of added types.  All its cells are selected, because every other cell assumes it.
-
-    A name also matches its numbered parts.  Raises DiagnosticError if a pattern matches nothing.
-    """
-    keys = [CellKey(name, number) for name in rows for number in range(len(columns))]
-
-    def matches(key: CellKey, pattern: str) -> bool:
-        column = columns[key.column].name
-        row_names = {key.conjunct, re.sub(r"(_\d+)+$", "", key.conjunct)}
-        column_names = {column, re.sub(r"[#(].*", "", column)}
-        row, slash, action = pattern.partition("/")
-        if slash:
-            return row in {"", *row_names} and action in {"", *column_names}
-        return pattern in row_names | column_names
-
-    for pattern in only:
-        if not any(matches(key, pattern) for key in keys):
-            hints = f"the rows are {', '.join(rows)}", f"the columns are {', '.join(c.name for c in columns)}"
-            raise DiagnosticError([Diagnostic("usage", f"--only {pattern} matches no cell", hints=hints)])
-    return [key for key in keys if not only or key.conjunct == added or any(matches(key, p) for p in only)]
-
-
 class CellView:
     """``keys`` has all cells, and ``parts`` says for some open ones which cases are open."""
 
-    def __init__(self, cells: OpenTable, proof: TableProof) -> None:
-        self._cells, self._fixed, self._graph = cells, cells.fixed, cells.builder.graph
+    def __init__(self, cells: CandidateCells, options: InductiveOptions) -> None:
+        self.cells: Final = cells
+        self._options: Final = options
+        self._table: Final = cells.table
+        self._fixed: Final = cells.fixed
+        self._graph: Final = cells.table.graph
         self.columns: Final = list_columns(self._graph.system)
         self.keys: Final = select_cells([*self._graph.rows], self.columns, ())
         self.parts: Final[dict[CellKey, tuple[str, ...]]] = {}
-        self._proof: Final = proof
 
     def find_status(self, key: CellKey) -> CellStatus | None:
         """None if nothing has been tried yet."""
@@ -72,15 +46,16 @@ class CellView:
         return tuple(self.build_cell(CellKey(conjunct, i), interrupted) for i in range(len(self.columns)))
 
     def build_cell(self, key: CellKey, interrupted: bool = False) -> Cell:
-        status, plan = self.find_status(key) or CellStatus.UNKNOWN, self._graph.find_proved_plan(key)
+        status = self.find_status(key) or CellStatus.UNKNOWN
+        plan = self._graph.find_proved_plan(key)
         shown = plan if plan and not plan.implied else CellPlan(tuple(self._graph.rows))
-        stated = self._cells.builder.state_cell(key, shown)
+        stated = self._table.builder.state_cell(key, shown)
         cell = Cell(key.conjunct, self.columns[key.column], status, stated.statement)
         if status is CellStatus.PROVED:
             return replace(cell, premises=stated.premises)
-        cell = replace(cell, lemma=self._proof.name_lemma(key), parts=self.parts.get(key, ()))
+        cell = replace(cell, lemma=self.cells.proof.name_lemma(key), parts=self.parts.get(key, ()))
         if status is CellStatus.COUNTEREXAMPLE:
-            is_new = key not in self._cells.last.counterexamples
+            is_new = key not in self.cells.last.counterexamples
             return replace(
                 cell, refutation=self._fixed.refuted[key], reads=self._list_read(key), is_new=is_new
             )
@@ -95,25 +70,27 @@ class CellView:
 
         Such as ``open for x < n; holds for x > 0``.  Empty if the cell has one part, or none is proved.
         """
-        prover, plan = self._cells.prover, replace(self._graph.plans[key], draft=None)
+        prover = self._table.prover
+        plan = replace(self._graph.plans[key], draft=None)
 
         def is_proved(part: Obligation) -> bool:
             return prover.trials.check([part], FIRST_PASSES)[0].proved
 
         try:
-            obligations = prover.elaborate(self._cells.builder, {key: plan})[key]
+            obligations = prover.elaborate(self._table.builder, {key: plan})[key]
         except DiagnosticError:
             return
         for whole in obligations[-1:]:
             self.parts[key] = tuple(map(str, parts_of(whole, is_proved, deep=True)))
 
     def _explain(self, key: CellKey, interrupted: bool) -> str:
-        answer, options = self._fixed.answers.get(key), self._cells.options
+        answer = self._fixed.answers.get(key)
+        options = self._options
         if options.fixed_constants and answer is not None:
             return answer.reason or f"the {'bounds' if answer.bounds else 'constants'} are not the user's own"
         if options.fixed_constants and self._fixed.decider.constants.failure:
             return self._fixed.decider.constants.failure
-        is_skipped = key in self._cells.skipped or (options.fail_fast and self._fixed.refuted)
+        is_skipped = key in self._table.skipped or (options.fail_fast and self._fixed.refuted)
         if is_skipped or key not in self._graph.failures:
             return NOT_REACHED if interrupted else NOT_TRIED
         reason = self._graph.failures[key].reason
@@ -121,7 +98,8 @@ class CellView:
 
     def _list_read(self, key: CellKey) -> tuple[str, ...]:
         """The variables of the conjunct and of the action, without those that it only leaves unchanged."""
-        action, definitions = self.columns[key.column].action, self._graph.system.definitions
+        action = self.columns[key.column].action
+        definitions = self._graph.system.definitions
         todo = [self._graph.rows[key.conjunct].formula, *([action.closed] if action else [])]
         seen: set[Symbol] = set()
         for term in todo:  # grows during the iteration
@@ -138,15 +116,16 @@ class CellView:
         )
 
     def list_mended(self) -> tuple[str, ...] | None:
-        if not self._cells.last.rows:
+        if not self.cells.last.rows:
             return None
-        keys = (key for key in self.keys if key in self._cells.last.counterexamples)
+        keys = (key for key in self.keys if key in self.cells.last.counterexamples)
         mended = (key for key in keys if self._graph.find_proved_plan(key) or self._fixed.is_unrefuted(key))
         return tuple(self.build_cell(key).name for key in mended)
 
-    def make_round(self, rows: Mapping[str, str]) -> Round:
+    def make_round(self) -> Round:
         """What the next round should know.  A cell that this one has not tried keeps what it had."""
-        last, graph = self._cells.last, self._graph
+        last = self.cells.last
+        graph = self._graph
         plans = {key: plan for key, plan in last.plans.items() if key not in graph.failures}
         for key, plan in graph.plans.items():
             if key in graph.proved and key.column != NEXT and not plan.draft:
@@ -159,4 +138,4 @@ class CellView:
         for key, refutation in self._fixed.refuted.items():
             found = refutation.counterexample
             steps[key] = ConfirmedStep(found.state, found.next_state, found.witnesses)
-        return Round(rows, plans, steps)
+        return Round(self.cells.texts, plans, steps)

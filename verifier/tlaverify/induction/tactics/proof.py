@@ -17,12 +17,8 @@ from msgspec import Struct
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import Effort
-from tlaverify.induction.engine.turns import suspend_checkpoints
 from tlaverify.induction.graph.attempts import LONGER, UNTYPED
-from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import NEXT, CellKey, CellPlan, by, deduplicate
-from tlaverify.induction.graph.graph import Role
-from tlaverify.induction.graph.trials import CellTrials
+from tlaverify.induction.graph.cells import CellPlan, by, deduplicate
 from tlaverify.induction.tactics.claim import CellClaim, GoalCase, InstanceReach, StructuredClaim
 from tlaverify.induction.tactics.forms import Form
 from tlaverify.induction.tactics.laws import Breadth, LawChoice, Terms
@@ -37,7 +33,7 @@ from tlaverify.kernel.term import Bound, Symbol, Term, builtin, is_builtin, ref
 _INCLUSION: Final = (Effort("first", 0.5, ("typed-def",)),)
 
 
-class Tactic(Struct, frozen=True):
+class CaseMethod(Struct, frozen=True):
     """One way to prove a case.
 
     hides_quorums    whether the predicates about quantified sets stay folded.  No set is then counted.
@@ -60,19 +56,19 @@ class Tactic(Struct, frozen=True):
 _QUICK: Final = (Effort("first", 1.5, ("typed-def",)),)
 _PATIENT: Final = (*_QUICK, UNTYPED, LONGER)
 
-FRAME: Final = Tactic(InstanceReach.OWN, Breadth.GROWTH, _QUICK, hides_numbering=True)
-INSTANCES: Final = Tactic(InstanceReach.CONSTANTS, Breadth.GROWTH, _QUICK, hides_numbering=True)
+FRAME: Final = CaseMethod(InstanceReach.OWN, Breadth.GROWTH, _QUICK, hides_numbering=True)
+INSTANCES: Final = CaseMethod(InstanceReach.CONSTANTS, Breadth.GROWTH, _QUICK, hides_numbering=True)
 COUNTING: Final = tuple(
-    Tactic(InstanceReach.CONSTANTS, b, _QUICK) for b in (Breadth.GROWTH, Breadth.CHANGES, Breadth.QUORUMS)
+    CaseMethod(InstanceReach.CONSTANTS, b, _QUICK) for b in (Breadth.GROWTH, Breadth.CHANGES, Breadth.QUORUMS)
 )
-MONOTONY: Final = Tactic(InstanceReach.OWN, Breadth.GROWTH, _QUICK, is_apart=True)
-SAME_QUORUM: Final = Tactic(
+MONOTONY: Final = CaseMethod(InstanceReach.OWN, Breadth.GROWTH, _QUICK, is_apart=True)
+SAME_QUORUM: Final = CaseMethod(
     InstanceReach.ALL, Breadth.GROWTH, _PATIENT, hides_numbering=True, hides_quorums=True
 )
-TWO_QUORUMS: Final = Tactic(InstanceReach.ALL, Breadth.QUORUMS, _PATIENT, hides_numbering=True)
-ALL_LAWS: Final = Tactic(InstanceReach.CONSTANTS, Breadth.COVERS, _PATIENT)
-GENERAL_LAWS: Final = Tactic(InstanceReach.ALL, Breadth.CHANGES, _QUICK, is_general=True)
-_FOR_GUESSES: Final = (COUNTING[1], GENERAL_LAWS, COUNTING[2], replace(TWO_QUORUMS, efforts=_QUICK))
+TWO_QUORUMS: Final = CaseMethod(InstanceReach.ALL, Breadth.QUORUMS, _PATIENT, hides_numbering=True)
+ALL_LAWS: Final = CaseMethod(InstanceReach.CONSTANTS, Breadth.COVERS, _PATIENT)
+GENERAL_LAWS: Final = CaseMethod(InstanceReach.ALL, Breadth.CHANGES, _QUICK, is_general=True)
+QUICK_COUNTING: Final = (COUNTING[1], GENERAL_LAWS, COUNTING[2], replace(TWO_QUORUMS, efforts=_QUICK))
 
 
 class StructuredProof:
@@ -121,13 +117,13 @@ class StructuredProof:
         self._given.append(self.lemma.add_step(name, ByProof(("<1>1",))))
         return self._notation.builder.graph.rows[name].formula
 
-    def prove(self, tactics: Sequence[Tactic], by_cases: bool = False) -> bool:
-        """Finish the lemma if one of the tactics proves it, or proves each case."""
+    def prove(self, methods: Sequence[CaseMethod], by_cases: bool = False) -> bool:
+        """Finish the lemma if one of the methods proves it, or proves each case."""
         if self.is_finished:
             return True
         cases = self._claim.cases if by_cases else [GoalCase()]
         for case in cases:
-            if case not in self._proved_cases and not self._prove_case(case, tactics):
+            if case not in self._proved_cases and not self._prove_case(case, methods):
                 return False
         self.is_finished = True
         # Even a single case stays a step.  As the QED, it would be a new obligation, and be proved again.
@@ -142,35 +138,35 @@ class StructuredProof:
         primed = self._notation.add_lemma(f"{lemma.name}Next", f"({lemma.statement})'", by(lemma.name, "PTL"))
         return self._notation.cite_lemma(CellPlan(primed=claim.premises), primed)
 
-    def _prove_case(self, case: GoalCase, tactics: Sequence[Tactic]) -> bool:
+    def _prove_case(self, case: GoalCase, methods: Sequence[CaseMethod]) -> bool:
         too_large = set()  # more laws would not help a solver that has run out of resources
-        for tactic in tactics:
-            kind = tactic.reach, tactic.efforts, tactic.hides_quorums
-            if kind in too_large or not self._suits(case, tactic):
+        for method in methods:
+            kind = method.reach, method.efforts, method.hides_quorums
+            if kind in too_large or not self._suits(case, method):
                 continue
-            if self._try(case, tactic):
+            if self._try(case, method):
                 return True
             if self.lemma.was_cut_short:
                 self.is_large = True
                 too_large.add(kind)
         return False
 
-    def _suits(self, case: GoalCase, tactic: Tactic) -> bool:
+    def _suits(self, case: GoalCase, method: CaseMethod) -> bool:
         claim = self._claim
-        if tactic.hides_quorums:
-            return bool(claim.find_quorum_predicates(claim.choose_instances(case, tactic.reach)[1]))
-        if tactic.is_apart:
+        if method.hides_quorums:
+            return bool(claim.find_quorum_predicates(claim.choose_instances(case, method.reach)[1]))
+        if method.is_apart:
             return self.is_large and any(is_size(s.term) for s in claim.instantiator.list_sites([claim.goal]))
         return True
 
-    def _try(self, case: GoalCase, tactic: Tactic) -> bool:
+    def _try(self, case: GoalCase, method: CaseMethod) -> bool:
         kept = len(self.lemma.steps)
-        claim, proof = self._claim.state_case(case), self._cite(case, tactic)
-        if not tactic.is_early:
-            label = self.lemma.try_step(claim, proof, tactic.efforts)
-        elif label := self.lemma.try_step(self._claim.state_case(case, is_early=True), proof, tactic.efforts):
-            proof = self._cite(case, replace(tactic, reach=InstanceReach.OWN, breadth=Breadth.GROWTH))
-            label = self.lemma.try_step(claim, replace(proof, facts=(label, *proof.facts)), tactic.efforts)
+        claim, proof = self._claim.state_case(case), self._cite(case, method)
+        if not method.is_early:
+            label = self.lemma.try_step(claim, proof, method.efforts)
+        elif label := self.lemma.try_step(self._claim.state_case(case, is_early=True), proof, method.efforts):
+            proof = self._cite(case, replace(method, reach=InstanceReach.OWN, breadth=Breadth.GROWTH))
+            label = self.lemma.try_step(claim, replace(proof, facts=(label, *proof.facts)), method.efforts)
         forms = (self._claim.form, *self._claim.picks[:1], *self._claim.premise_forms)
         if label and all(self._notation.is_proved(form.lemma) for form in forms) and self.lemma.check_all():
             self._proved_cases[case] = label
@@ -178,33 +174,33 @@ class StructuredProof:
         del self.lemma.steps[kept:]
         return False
 
-    def _list_terms(self, goal: Sequence[Term], premises: Sequence[Term], tactic: Tactic) -> Terms:
+    def _list_terms(self, goal: Sequence[Term], premises: Sequence[Term], method: CaseMethod) -> Terms:
         sites = self._claim.instantiator.list_sites
-        if tactic.hides_quorums:
+        if method.hides_quorums:
             return Terms((), (), (), assumed=(), domains={})
         return Terms(
             sites(goal),
-            () if tactic.is_apart else sites(self._claim.action),
+            () if method.is_apart else sites(self._claim.action),
             sites([*premises, *self._typing]),
             assumed=sites(self._notation.system.assumed),
             domains={bound.symbol: bound.domain for bound in self._claim.bounds},
-            are_ground=tactic.reach is not InstanceReach.ALL,
+            are_ground=method.reach is not InstanceReach.ALL,
         )
 
-    def _cite(self, case: GoalCase, tactic: Tactic) -> ByProof:
+    def _cite(self, case: GoalCase, method: CaseMethod) -> ByProof:
         """Add the steps for the instances and laws, and return the proof that uses them."""
         theory, bounds = self._theory, self._claim.bounds
         goal = [self._claim.state_case(case), *(case.apply(bound.domain) for bound in bounds if bound.domain)]
-        near, stated = self._claim.choose_instances(case, tactic.reach)
+        near, stated = self._claim.choose_instances(case, method.reach)
         facts = list(self._given)
         for form in self._claim.premise_forms:
             own = [instance for instance in stated if form.call.op in symbols_in(instance)]
             facts += self._add_instances(form, own)
 
         choice = LawChoice(
-            theory, self._list_terms(goal, stated if tactic.is_general else near, tactic), tactic.breadth
+            theory, self._list_terms(goal, stated if method.is_general else near, method), method.breadth
         )
-        if tactic.is_apart:
+        if method.is_apart:
             facts += self._prove_inclusions(choice)
         cited = [theory.citations[law] for law in dict.fromkeys(choice.laws.values())]
         laws = {formula: ByProof(theory.citations[law].facts) for formula, law in choice.laws.items()}
@@ -213,9 +209,9 @@ class StructuredProof:
         facts += self.lemma.add_instances({f: ByProof((), tuple(names)) for f, names in named.items()})
 
         folded = theory.folded
-        if tactic.hides_quorums:
+        if method.hides_quorums:
             folded |= self._claim.find_quorum_predicates(stated)
-        if tactic.hides_numbering:
+        if method.hides_numbering:
             folded |= theory.numbering
         plain = self._cite_context([*goal, *stated, *choice.laws, *choice.equations], folded)
         definitions = (*plain.definitions, *(name for by in cited for name in by.definitions))
@@ -251,36 +247,3 @@ class StructuredProof:
         )
         facts = (*self._given, *self._theory.variant_lemmas, *plain.facts)
         return ByProof(facts, deduplicate((*self._claim.types, *plain.definitions)))
-
-
-class StructuredLemmas:
-    """Writes structured proofs for the graphs that a search proposes.  They share one theory.
-
-    reserved  as in ``Notation``.
-    """
-
-    def __init__(self, builder: CellBuilder, trials: CellTrials, reserved: set[str]) -> None:
-        self._theory: Final = Theory(builder, trials, (), reserved)
-        self._plans: Final[dict[CellClaim, CellPlan | None]] = {}
-
-    def prove(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
-        """A ``StructuredWriter``."""
-        if key.column != NEXT:
-            claim = CellClaim(key.conjunct, plan.premises, key.column)
-        elif plan.implied or builder.names_its_action(key):
-            claim = CellClaim(key.conjunct, plan.primed if plan.implied else plan.premises)
-        elif len(builder.graph.system.actions) == 1:
-            claim = CellClaim(key.conjunct, plan.premises, 1)
-        else:
-            return None
-        if claim not in self._plans:
-            with suspend_checkpoints():  # or another search may move the theory to its own graph
-                self._theory.notation.move_to(builder)
-                proof = StructuredProof(self._theory, claim, builder.graph.select(Role.TYPES))
-                self._plans[claim] = proof.make_plan() if proof.prove(_FOR_GUESSES) else None
-        if (found := self._plans[claim]) is None:
-            return None
-        if key.column == NEXT and claim.column is not None:
-            assert isinstance(found.draft, ByProof)
-            return replace(found, draft=ByProof(found.draft.facts, builder.outline.system.above_actions))
-        return replace(found, implied=plan.implied)

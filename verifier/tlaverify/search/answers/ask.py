@@ -137,7 +137,9 @@ class InvariantSearch(Struct, dict=True):
         while True:
             problem = self.make_problem(goal, assumed)
             if problem.system not in self._shared:
-                self._shared[problem.system] = SharedState(GraphView(problem, trials, self._graph))
+                self._shared[problem.system] = SharedState(
+                    self.context, GraphView(problem, trials, self._graph)
+                )
             shared = self._shared[problem.system]
             run = InferenceRun(problem, shared, trials.prover, progress, status, budget=self.budget)
             outcome = infer(run, self.quick)

@@ -7,8 +7,7 @@ from collections.abc import Iterable, Sequence
 
 from msgspec import Struct, field
 
-from tlaverify.induction.engine.turns import note_progress, pause_if_due, suspend_checkpoints
-from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.engine.turns import Cost, note_progress, pause_if_due, suspend_checkpoints
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing, build_typing
 from tlaverify.induction.question.types import TypeChoice
@@ -23,21 +22,21 @@ def select_predicates(problem: Problem, predicates: Iterable[Term]) -> Proposals
     """Propose these state predicates as lemmas, and leave out those that fail."""
     kept = list(dict.fromkeys(predicates))
     while kept:
-        feedback = yield from propose_lemmas(problem, kept, Depth.THOROUGH, may_imply=True)
+        feedback = yield from propose_lemmas(problem, kept, Cost.FALLBACK, may_imply=True)
         if not feedback.rejected:  # if the goal has failed, fewer premises would not help it
             return
         kept = [predicate for predicate in kept if predicate not in feedback.rejected]
 
 
 def propose_lemmas(
-    problem: Problem, lemmas: Sequence[Term], depth: Depth, *, may_imply: bool
+    problem: Problem, lemmas: Sequence[Term], budget: float, *, may_imply: bool
 ) -> Proposals[Feedback]:
     """``may_imply``: whether to ask first if the lemmas imply the goal, which saves its induction."""
     if may_imply:
-        implication = yield Proposal(problem, lemmas, Depth.BRIEF, Aim.IMPLICATION)
+        implication = yield Proposal(problem, lemmas, Cost.WRITTEN, Aim.IMPLICATION)
         if implication.holds:
-            return (yield replace(implication.again, depth=depth, aim=Aim.PROOF, locate=True))
-    return (yield Proposal(problem, lemmas, depth, locate=True))
+            return (yield replace(implication.again, budget=budget, aim=Aim.PROOF, locate=True))
+    return (yield Proposal(problem, lemmas, budget, locate=True))
 
 
 class SharedTypes(Struct):
@@ -60,7 +59,7 @@ class SharedTypes(Struct):
         with suspend_checkpoints():
             while self.proved is None:
                 facts = self._choose()
-                proposal = Proposal(problem, facts, Depth.BRIEF, Aim.TYPES, locate=True)
+                proposal = Proposal(problem, facts, Cost.WRITTEN, Aim.TYPES, locate=True)
                 if not facts or (feedback := (yield proposal)).holds:
                     self.proved = build_typing(problem.system, conjunction(facts))
                     if self.mine is not None:  # this is costly, and the goals that it serves come next

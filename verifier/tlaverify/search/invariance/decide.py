@@ -4,14 +4,16 @@ from collections.abc import Callable, Sequence
 from contextlib import closing
 from functools import partial
 
-from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.engine.turns import Cost
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan
 from tlaverify.induction.graph.graph import ProofGraph, Role
+from tlaverify.induction.graph.plans import PlanTrials
 from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import build_typing
+from tlaverify.induction.table.loop import CellLoop
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.states.problems import NotExplored
@@ -54,6 +56,12 @@ def _answer(model: GraphView, proposal: Proposal) -> Feedback:
     if proposal.aim not in (Aim.PROOF, Aim.REPORT, Aim.SEARCH, Aim.TABLE):
         return Feedback(proposal, proof, None)
     checked = check_module(proof, proof.write_module(), proof.prover.trials)
+    if not checked.unproved:  # the whole portfolio may prove the last attempt at an open cell
+        trials = PlanTrials(proof.prover, proof, checks_facts=True)
+        for key in proof.graph.list_open_cells():
+            trials.accept(
+                key, proof.graph.failures[key].plan if key in proof.graph.failures else proof.graph.plans[key]
+            )
     lemmas = {} if proposal.is_reported else proof.lemmas
     return Feedback(proposal, proof, None, result=Synthesised(checked, lemmas, proposal.reasons))
 
@@ -83,8 +91,9 @@ def _prove_cells(proof: InvariantProof, proposal: Proposal) -> CellKey | None:
         case Aim.ENTRY | Aim.REPORT:
             return None
         case Aim.SEARCH:
+            trials = PlanTrials(proof.prover, proof, checks_facts=True)
             for key in keys:
-                proof.prover.try_plans(proof, {key: proof.prover.search_plans(proof, key, prove_open_steps)})
+                trials.try_plans({key: proof.prover.search_plans(proof, key, prove_open_steps)})
                 if key not in proof.graph.proved:
                     return key
             return None
@@ -92,9 +101,7 @@ def _prove_cells(proof: InvariantProof, proposal: Proposal) -> CellKey | None:
             keys = [key for key in keys if key == CellKey(proof.target.name, NEXT)]
             if keys and proof.target == proof.types:  # each lemma assumes the types, so none can imply them
                 return keys[0]
-    return proof.prover.prove_cells(
-        proof, proposal.depth, keys, exhaustive=proposal.exhaustive, locate=proposal.locate
-    )
+    return proof.prove_cells(proposal.budget, keys, exhaustive=proposal.exhaustive, locate=proposal.locate)
 
 
 def _list_rejected(
@@ -128,6 +135,9 @@ def _find_unpreserved(model: GraphView, problem: Problem, facts: Sequence[Term],
     for suspects in (likely, facts):
         keys = {fact: CellKey(parts[fact].name, column) for fact in suspects}
         graph.plans.update(dict.fromkeys(keys.values(), plan))
-        if prover.prove_cells(builder, Depth.GLANCE, exhaustive=True):
+        table = model.open_table(builder, prover, checks_facts=True)
+        table.add(graph.list_open_cells())
+        CellLoop(table).decide(Cost.PLAIN)
+        if table.list_open():
             return [fact for fact, key in keys.items() if key not in graph.proved]
     return likely[-1:]  # each is provable alone, so the conjunction is too large

@@ -6,7 +6,7 @@ from functools import cache
 from tlaverify.check.proofs.draft import OpenLeaf, replaced
 from tlaverify.check.proofs.rename import numbered
 from tlaverify.induction.engine.effort import ALL_PASSES_BRIEFLY
-from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.engine.turns import Cost
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.models.systems.houdini import houdini
@@ -46,7 +46,7 @@ def list_open_premises(outcome: Inference, steps: Sequence[Term]) -> list[Term]:
     proof = begun.model.propose_predicates(begun.problem, [lemma.formula for lemma in lemmas])
     names = {step: begun.model.whole.name_step_goal(step).name for step in steps}
     cells = [key for key in proof.graph.list_open_cells() if key.conjunct in names.values()]
-    proof.prover.prove_cells(proof, Depth.BRIEF, cells, exhaustive=True)
+    proof.prove_cells(Cost.WRITTEN, cells, exhaustive=True)
     unproved = {key.conjunct for key in proof.graph.list_open_cells()}
     return [step for step in steps if names[step] in unproved]
 
@@ -59,7 +59,7 @@ def _find_proof(outcome: Inference) -> InvariantProof | None:
 
 def _attempt_all_cells(proof: InvariantProof) -> None:
     """Some cells are false, so none gets the attempts that are slow to fail."""
-    proof.prover.prove_cells(proof, Depth.BRIEF, exhaustive=True, locate=True)
+    proof.prove_cells(Cost.WRITTEN, exhaustive=True, locate=True)
 
 
 def _drop_unproved_lemmas(proof: InvariantProof) -> InvariantProof:

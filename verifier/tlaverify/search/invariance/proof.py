@@ -10,12 +10,16 @@ from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan, by, deduplicate
 from tlaverify.induction.graph.graph import Conjunct, GraphRow, ProofGraph, Role
 from tlaverify.induction.graph.outline import THEOREMS
+from tlaverify.induction.graph.plans import PlanTrials
 from tlaverify.induction.graph.prover import CellProver
 from tlaverify.induction.graph.scope import AT_MOST_ONE
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.fresh_names import take_unused_name
 from tlaverify.induction.problem.problem import Problem, make_goal
 from tlaverify.induction.problem.types import build_typing
+from tlaverify.induction.table.loop import CellLoop
+from tlaverify.induction.table.open_table import OpenTable
+from tlaverify.induction.tactics.shared import SharedProofs
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import canonical
 from tlaverify.kernel.structs import replace
@@ -27,7 +31,6 @@ from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.infer.learn.written import make_lemma
 from tlaverify.search.shortening.names import name_lemma
 from tlaverify.search.shortening.simplify import simplify_lemma
-lazy from tlaverify.induction.tactics.proof import StructuredLemmas
 
 _FIRST_NUMBER: Final = 1_000_000
 """Above the index of any atom, so that the identities of other lemmas differ from those."""
@@ -42,7 +45,7 @@ class ModelGraph:
     common     the conditions that every search has.
     lemmas     the proved conjuncts that are no types or consequences, as a learner assumes them.
     statements  the formulas of these lemmas.
-    has_table  whether the open invariants have been tried together.  Further assumptions seldom change that.
+    tabled     the budget with which each goal has been in a table.  Further assumptions seldom change that.
     conjuncts  by the canonical forms of their formulas, and of the statements of their lemmas.
     """
 
@@ -52,7 +55,7 @@ class ModelGraph:
         self.statements: Final[dict[str, Term]] = {}
         self.conjuncts: Final[dict[Term, Conjunct]] = {}
         self.taken: Final = {*system.module.scope.names, *THEOREMS}
-        self.has_table = False
+        self.tabled: Final[dict[Term, float]] = {}
         self._common: Final = frozenset(common)
         self._needs: Final[dict[str, frozenset[Condition]]] = {}
         """The other conditions of each row, including those of the rows that it depends on."""
@@ -139,6 +142,30 @@ class InvariantProof(CellBuilder):
             self.goal,
             DraftStep("1", f"{self.whole} => {self.goal}", self._derive_goal(stated), premise=self.whole),
         )
+
+    def prove_cells(
+        self,
+        budget: float,
+        keys: Iterable[CellKey] | None = None,
+        *,
+        exhaustive: bool = False,
+        locate: bool = False,
+    ) -> CellKey | None:
+        """Prove cells, and record the results in the graph.  Returns one that stays open, if any.
+
+        keys        by default, all open cells.
+        exhaustive  whether to go on after a failure.  Only then are the cited auxiliary theorems checked;
+                    otherwise that is left to the check of the finished module.
+        locate      whether to split each row that fails, so that the open cell names an action.
+
+        Raises KeyboardInterrupt.  The graph then has the results so far.
+        """
+        table = self.model.open_table(self, self.prover, checks_facts=exhaustive, locates=locate)
+        table.add(self.graph.list_open_cells() if keys is None else keys)
+        if not exhaustive:
+            return CellLoop(table).find_open_cell(budget)
+        CellLoop(table).decide(budget)
+        return next(iter(table.list_open()), None)
 
     def declare_units(self, units: Iterable[ModuleUnit], names: Mapping[str, str]) -> Iterator[ModuleUnit]:
         """Give the proof's units these names, and state its last theorem with them."""
@@ -244,8 +271,8 @@ class GraphView:
     def __init__(self, problem: Problem, trials: CellTrials, whole: ModelGraph | None = None) -> None:
         self.whole: Final = whole or ModelGraph(problem.system)
         self.whole.taken.update(problem.system.module.scope.names)
-        self.prover: Final = CellProver(trials, self._write_structured_proof)
-        self._structured: StructuredLemmas | None = None
+        self.prover: Final = CellProver(trials)
+        self.structured: Final = SharedProofs(trials, (), self.whole.taken)
         self._system: Final = problem.system
         self._given: Final = frozenset[Condition]((*problem.from_model, *problem.additions.extends))
 
@@ -261,9 +288,18 @@ class GraphView:
     def rows(self) -> dict[str, GraphRow]:
         return {name: row for name, row in self.whole.graph.rows.items() if self._sees(name)}
 
-    def _write_structured_proof(self, builder: CellBuilder, key: CellKey, plan: CellPlan) -> CellPlan | None:
-        self._structured = self._structured or StructuredLemmas(builder, self.prover.trials, self.whole.taken)
-        return self._structured.prove(builder, key, plan)
+    def open_table(
+        self, builder: CellBuilder, prover: CellProver, *, checks_facts: bool, locates: bool = False
+    ) -> OpenTable:
+        """A table for cells whose premises are in the builder's graph.  It has none of them yet."""
+        return OpenTable(
+            builder=builder,
+            prover=prover,
+            trials=PlanTrials(prover, builder, checks_facts),
+            structured=self.structured,
+            typed=builder.graph.select(Role.TYPES),
+            locates=locates,
+        )
 
     def _sees(self, name: str) -> bool:
         return self.whole.is_proved(name, self._given)

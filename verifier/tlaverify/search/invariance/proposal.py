@@ -2,7 +2,7 @@
 
 A source is a generator.  It yields a ``Proposal``, and receives the ``Feedback`` unless the goal is proved::
 
-    feedback = yield Proposal(problem, lemmas, Depth.BRIEF)
+    feedback = yield Proposal(problem, lemmas, Cost.WRITTEN)
 """
 
 from collections.abc import Callable, Generator, Sequence
@@ -10,7 +10,7 @@ from enum import Enum, auto
 
 from msgspec import Struct
 
-from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.engine.turns import Cost
 from tlaverify.induction.graph.cells import CellKey
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.kernel.structs import replace
@@ -45,8 +45,8 @@ class Proposal(Struct, frozen=True):
     """A guess that the problem's goal, its types and the lemmas are inductive.  A false one only costs time.
 
     lemmas     distinct state predicates of which each may assume all others, or a learner's clauses.
-    depth      how hard the prover tries each cell.  The likelier the guess, the deeper.
-    exhaustive, locate  as for ``prove_cells``.
+    budget     for each cell, as in ``CellLoop``.  The likelier the guess, the more a failure may cost.
+    exhaustive, locate  as for ``InvariantProof.prove_cells``.
     restate    gives a learner's new clause the form in which it is proved.
     reasons    why each clause is needed, for the report.
     is_reported  whether other goals have reported the lemmas already.
@@ -55,7 +55,7 @@ class Proposal(Struct, frozen=True):
 
     problem: Problem
     lemmas: Sequence[Term] | LemmaProposal = ()
-    depth: Depth = Depth.BRIEF
+    budget: float = Cost.WRITTEN
     aim: Aim = Aim.PROOF
     exhaustive: bool = False
     locate: bool = False
@@ -87,7 +87,7 @@ class Feedback(Struct, frozen=True):
 
     @property
     def again(self) -> Proposal:
-        """The proposal, to be repeated with another depth or aim.  Its cells stay proved or split."""
+        """The proposal, to be repeated with another budget or aim.  Its cells stay proved or split."""
         return replace(self.proposal, continues=self.proof)
 
 

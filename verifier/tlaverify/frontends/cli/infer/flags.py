@@ -3,11 +3,11 @@
 from dataclasses import dataclass
 from pathlib import Path
 
-from tlaverify.frontends.cli.flags import ModelFlags, ProofFlags, option, switch
+from tlaverify.frontends.cli.flags import ModelFlags, SearchFlags, option, switch
 
 
 @dataclass(frozen=True, slots=True)
-class InferFlags(ModelFlags, ProofFlags):
+class InferFlags(ModelFlags, SearchFlags):
     """The flags of ``verify infer``."""
 
     UNLISTED = ("cinit", "keywords", "fail_fast")

@@ -8,7 +8,7 @@ from tlaverify.api.documents.prove import prove_document, prove_exit
 from tlaverify.api.proving import FoundProof, collect_proofs, prove_project
 from tlaverify.check.proofs.draft import level_below, lines
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.cli.flags import ProofFlags, option, switch
+from tlaverify.frontends.cli.flags import SearchFlags, option, switch
 from tlaverify.frontends.cli.output.reply import reply
 from tlaverify.frontends.cli.selected import open_selected
 from tlaverify.kernel.structs import replace
@@ -18,7 +18,7 @@ _WIDTH: Final = 100
 
 
 @dataclass(frozen=True, slots=True)
-class FindFlags(ProofFlags):
+class FindFlags(SearchFlags):
     """The flags of ``verify prove``."""
 
     UNLISTED = ("fail_fast",)

@@ -10,6 +10,7 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.proofs.wrap import WIDTH
 from tlaverify.induction.graph.cells import join_steps
+from tlaverify.induction.graph.graph import read_exported_names
 from tlaverify.induction.graph.outline import write_instance
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.sites import Site
@@ -27,7 +28,6 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.unfold import all_conjuncts
 
@@ -65,7 +65,7 @@ class FactWriter:
 
     def __init__(self, problem: Problem, site: Site, taken: Container[str]) -> None:
         self.problem, self.site, self._taken = problem, site, taken
-        self._scope_names = NamesAt(problem.system.module.scope)
+        self._scope_names = read_exported_names(problem.system)
         self.operator: Final = site.term.op if isinstance(site.term, Apply) else None
         word = self.operator.name.rpartition("!")[2] if self.operator else "Choice"
         word = word if word.isidentifier() else "Operator"

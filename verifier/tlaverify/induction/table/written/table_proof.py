@@ -14,23 +14,48 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
+from msgspec import Struct
+
 from tlaverify.check.proofs.comments import Comment
 from tlaverify.check.proofs.draft import ByProof, DraftStep
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.recipe import Recipe, recipe_of
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey, CellPlan, CellProof, deduplicate, join_steps
+from tlaverify.induction.graph.cells import (
+    INIT,
+    WHOLE,
+    AuxiliaryUnits,
+    CellKey,
+    CellPlan,
+    CellProof,
+    by,
+    deduplicate,
+    join_steps,
+)
 from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.graph.writer import list_words, write_around, write_fact
-from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.problem.fresh_names import pick_unused_name, take_unused_name
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant
 from tlaverify.induction.table.written.proof_file import Piece, ProofFile, select_kept
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Term, conjunction
 from tlaverify.models.systems.system import TransitionSystem
+
+
+class InductionLemmaNames(Struct, frozen=True):
+    """The lemmas that a formula is true initially, and that each step preserves it, for another module.
+
+    units        all that they rest on, apart from the assumptions.
+    assumptions  those from the TLC model that they cite.
+    """
+
+    initiation: str
+    consecution: str
+    units: AuxiliaryUnits
+    assumptions: frozenset[Term]
 
 
 class TableProof:
@@ -98,12 +123,12 @@ class TableProof:
 
     def write_needed(self, more: Iterable[str] = ()) -> ProofModule:
         """The module with only those of the user's theorems that it needs."""
-        builder, candidate = self._builder, self._candidate
+        builder = self._builder
+        candidate = self._candidate
         goal = builder.scope.print_operand(candidate.formula)
-        parts = (conjunct.name for conjunct in candidate.conjuncts if not conjunct.defined)
         opened = builder.scope.name_symbols(candidate.opened)
         link = f"{builder.whole} {'=>' if candidate.added else '<=>'} {goal}"
-        builder.conclude(goal, DraftStep("1", link, ByProof((), (builder.whole, *opened, *parts))))
+        builder.conclude(goal, DraftStep("1", link, self._prove_link()))
         for name, formula in self._corollaries.items():
             own = builder.scope.print_operand(formula)
             step = DraftStep("1", f"{goal} => {own}", ByProof((), tuple(n for n in opened if n != own)))
@@ -113,6 +138,35 @@ class TableProof:
             )
         lemmas = write_lemmas(builder, self.name_open_cells())
         return write_around(lemmas, builder.graph, self._outline, (*self._corollaries, *more))
+
+    def _prove_link(self) -> ByProof:
+        """The proof that the rows say the same as the candidate and the added types."""
+        parts = (conjunct.name for conjunct in self._candidate.conjuncts if not conjunct.defined)
+        opened = self._builder.scope.name_symbols(self._candidate.opened)
+        return ByProof((), (self._builder.whole, *opened, *parts))
+
+    def write_induction(self) -> InductionLemmaNames:
+        """The lemmas for the conjunction of the added types and the candidate.  All cells must be proved."""
+        builder = self._builder
+        outline = self._outline
+        module = self.write_needed()
+        added = [builder.graph.rows[self._candidate.added].formula] if self._candidate.added else []
+        goal = builder.scope.print_operand(conjunction([*added, self._candidate.formula]))
+        link, initiation, consecution = (
+            take_unused_name(name, builder.scope.taken) for name in ("SameRows", "TrueAtFirst", "StaysTrue")
+        )
+        step = CellProof(goal, (goal,), outline.system.step)
+        units = [
+            *(unit for unit in module.units if unit.name not in outline.below | outline.assumptions),
+            ModuleUnit("LEMMA", link, f"{builder.whole} <=> {goal}", self._prove_link()),
+            ModuleUnit("LEMMA", initiation, f"{outline.system.init} => {goal}", by(builder.initiation, link)),
+            ModuleUnit("LEMMA", consecution, step.statement, by(builder.consecution, link, "PTL")),
+        ]
+        stated = {unit.name for unit in module.units}
+        cited = frozenset(formula for formula, name in builder.scope.optional.items() if name in stated)
+        return InductionLemmaNames(
+            initiation, consecution, tuple((unit, module.extends[1:]) for unit in units), cited
+        )
 
     def write_file(self, recipe: Recipe) -> str:
         """The text of the file, with all that the user has written."""

@@ -9,6 +9,7 @@ from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.induction.engine.trace import TRACE
 from tlaverify.induction.problem.families import find_declared_families, find_families, propose_quorum_members
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.type_structure import Template
@@ -17,6 +18,7 @@ from tlaverify.kernel.term import is_builtin
 from tlaverify.search.infer.grammar import from_text, from_types, tiers
 from tlaverify.search.infer.grammar.units import AbstractTypes
 from tlaverify.search.infer.grammar.vocabulary import AtomTable
+from tlaverify.search.infer.samples.atoms import Atom
 
 
 class GrammarRules(Struct, frozen=True):
@@ -39,6 +41,7 @@ class Grammar:
     """Fills ``table``, and is the input of every source of atoms.
 
     on_stage  is called with a message when a later tier adds atoms.
+    origins   the source of each atom, apart from the relations between constants.
     """
 
     def __init__(
@@ -50,10 +53,11 @@ class Grammar:
         self.texts = (problem.system.next, problem.searched, *problem.additions.hints, *problem.steps)
         self.texts += tuple(goal for goal in problem.related if goal not in self.texts)
         self.tier = 0
+        self.origins: Final[dict[Atom, str]] = {}
         for source, tier in rules.first:
             if isinstance(tier, int):
                 self._admit(source, tier)
-            else:
+            elif f"atoms:{source}" not in TRACE.without:
                 table.relate(SOURCES[source](self))
 
     @cached_property
@@ -74,10 +78,14 @@ class Grammar:
         return True
 
     def _admit(self, source: str, tier: int) -> int:
+        if f"atoms:{source}" in TRACE.without:
+            return 0
         formulas = SOURCES[source](self)
         if not self._rules.subsets:
             formulas = (f for f in formulas if not any(is_builtin(b.domain, "SUBSET") for b in f.parameters))
-        return len(self.table.add(formulas, tier))
+        added = self.table.add(formulas, tier)
+        self.origins.update(dict.fromkeys(added, source))
+        return len(added)
 
 
 def _propose_from_types(g: Grammar) -> Iterator[Template]:

@@ -13,7 +13,8 @@ from contextlib import suppress
 from typing import Final
 
 from tlaverify.induction.assumptions.consistency import require_consistent, require_instance
-from tlaverify.induction.engine.turns import BudgetSpent, Cost, limit_seconds, pause
+from tlaverify.induction.engine.trace import TRACE
+from tlaverify.induction.engine.turns import BudgetSpent, Cost, get_seconds_spent, limit_seconds, pause
 from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind
@@ -97,11 +98,22 @@ def _order_stages(run: InferenceRun, quick: bool) -> Iterator[Stage]:
 
 
 def _run_stage(run: InferenceRun, stage: Stage) -> Synthesised | None:
-    if stage.walk:
-        run.add_walks(stage.name, stage.walk)
-        run.check_walks()
-    if found := stage.propose and decide_proposals(run.shared.proved, stage.propose(run)):
-        run.shared.wasted.pop(stage.name, None)
+    if stage.name in TRACE.without:
+        return None
+    began = get_seconds_spent()
+    result = "failed"
+    try:
+        if stage.walk:
+            run.add_walks(stage.name, stage.walk)
+            run.check_walks()
+        if found := stage.propose and decide_proposals(run.shared.proved, stage.propose(run)):
+            run.shared.wasted.pop(stage.name, None)
+            result = "proved"
+    except Violated, AssumptionsMissing:
+        result = "counterexample"
+        raise
+    finally:
+        TRACE.record(run.problem.name, stage.name, get_seconds_spent() - began, result)
     return found
 
 

@@ -8,7 +8,6 @@ from typing import Final
 
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, is_overdue, pause, suspend_checkpoints
 from tlaverify.induction.finite.problem import TOO_LARGE
-from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.families import guess_facts_for_lemmas
 from tlaverify.induction.problem.types import Typing
@@ -216,10 +215,10 @@ def _propose(
     families = guess_facts_for_lemmas([walks.instance for walks in search.mine.evidence], formulas)
     lemmas = LemmaProposal(tuple(map(wrap, formulas)), needs, families=families, without_goal=alone)
     proposal = Proposal(
-        replace(run.problem, typing=typing), lemmas, Depth.PATIENT, locate=True, restate=add_positions
+        replace(run.problem, typing=typing), lemmas, Cost.PROOF, locate=True, restate=add_positions
     )
     if formulas and search.oracle.implies([typing.formula, *formulas], goal):
-        implication = yield replace(proposal, depth=Depth.BRIEF, aim=Aim.IMPLICATION)
+        implication = yield replace(proposal, budget=Cost.WRITTEN, aim=Aim.IMPLICATION)
         if implication.holds:
             proposal = replace(proposal, continues=implication.proof)
     feedback = yield proposal
@@ -227,7 +226,7 @@ def _propose(
     rows[feedback.proof.types.name] = typing.formula
     rejected = rows.get(feedback.failed.conjunct, goal) if feedback.failed else goal
     if rejected == goal and (finite := list_finite_sets(run.problem, search.mine)):
-        yield Proposal(proposal.problem, [*dict.fromkeys([*formulas, *finite])], Depth.PATIENT, locate=True)
+        yield Proposal(proposal.problem, [*dict.fromkeys([*formulas, *finite])], Cost.PROOF, locate=True)
     earlier, run.holding = run.holding, run.holding or feedback.again
     if _fails_in_further_instance(search, support):
         run.holding = earlier
@@ -243,4 +242,4 @@ def propose_holding(run: InferenceRun) -> Proposals[None]:
     """Give the solvers more time for an invariant that is inductive for fixed constants."""
     if run.holding is not None:
         pause(Cost.FALLBACK)
-        yield replace(run.holding, depth=Depth.THOROUGH)
+        yield replace(run.holding, budget=Cost.FALLBACK)

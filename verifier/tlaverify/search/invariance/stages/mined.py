@@ -8,7 +8,6 @@ from typing import Final
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.problem import TOO_LARGE
-from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.graph.cells import INIT, NEXT
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.folds import find_folds
@@ -98,7 +97,7 @@ def _propose_with_own_types(run: InferenceRun, mine: Mine) -> Proposals[None]:
         pause(Cost.WRITTEN)
         if lemmas := _choose_lemmas(run, SupportSearch(mine, run.shared.splicing), (), Cost.WRITTEN):
             with suspend_checkpoints():
-                yield from propose_with_domains(run, mine, [*_guess_types(run, mine), *lemmas], Depth.BRIEF)
+                yield from propose_with_domains(run, mine, [*_guess_types(run, mine), *lemmas], Cost.WRITTEN)
 
 
 def _choose_lemmas(
@@ -174,7 +173,7 @@ class _Revision:
         self._facts = shared.choice.formulas if shared else [typing.formula]
         self._demoted = dict(_list_demoted(mine, shared)) if shared else {}
         self._search = SupportSearch(mine, run.shared.splicing, self._list_extra)
-        self._depth = Depth.BRIEF
+        self._budget = Cost.WRITTEN
         unseen = [*_list_witnesses(run.problem, mine), *list_finite_sets(run.problem, mine)]
         # A choice that cannot influence the goal would only add rows, and these may be false.
         causes = mine.splicer.find_causes(goal, mine.splicer.list_actions_on(goal))
@@ -198,7 +197,7 @@ class _Revision:
                 yield from propose_proved_conjuncts(run)  # other goals have had turns meanwhile
                 may_imply = bool(lemmas) and run.shared.splicing.implies([*lemmas, *facts], self._goal)
                 # Splicing overlooks some premises, so each lemma may assume all others.
-                feedback = yield from propose_lemmas(problem, lemmas, self._depth, may_imply=may_imply)
+                feedback = yield from propose_lemmas(problem, lemmas, self._budget, may_imply=may_imply)
                 pause(self._cost)
                 if not self._revise(feedback, [self._goal, *lemmas, *facts]):
                     return
@@ -221,7 +220,7 @@ class _Revision:
         goal, definitions = self._goal, self._mine.system.definitions
         target = feedback.rejected[-1] if feedback.rejected else goal
         # The cheap remedies come together, because each further failure ends the turn.
-        has_changed, self._depth = self._depth is not Depth.PATIENT, Depth.PATIENT
+        has_changed, self._budget = self._budget is not Cost.PROOF, Cost.PROOF
         has_changed |= self._run.add_refuting_instance(feedback, self._mine)
         # Without a failed cell, a QED step or an auxiliary theorem is open.  No lemma helps, as for Init.
         if feedback.failed is not None and feedback.failed.column != INIT:

@@ -15,11 +15,13 @@ from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.finiteness import list_counted_sets
 from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.table.tactics.order import ORDER
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Bind, Level, conjunction
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.walks import Walks
+from tlaverify.search.infer.grammar.grammar import SOURCES
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.infer.mining import walks
@@ -28,6 +30,7 @@ from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.from_cells import CELLS, propose_from_cells, propose_holding
 from tlaverify.search.invariance.stages.mined import propose_mined
 from tlaverify.search.invariance.stages.state import LEARNER, MINING, InferenceRun
+from tlaverify.search.invariance.stages.table import propose_hard_goals, propose_inductive_goals
 from tlaverify.search.invariance.stages.with_lemmas import (
     propose_after_long_search,
     propose_until_late,
@@ -37,7 +40,6 @@ from tlaverify.search.invariance.stages.without_search import (
     propose_no_lemmas,
     propose_own_predicates,
     propose_proved_conjuncts,
-    propose_table,
 )
 
 _OWN_LEMMAS: Final = 3
@@ -161,7 +163,7 @@ def _has_own_lemmas(run: InferenceRun) -> bool:
 
 STAGES: Final[tuple[Stage, ...]] = (
     Stage("no-lemmas", propose_no_lemmas, for_steps=True),
-    Stage("table", propose_table, is_early=lambda run: not run.has_open_types),
+    Stage("table", propose_inductive_goals),
     Stage("hints", _propose_hints, for_steps=True, is_quick=True),
     Stage("corner-cases", walk=lambda run: walks.walk_corner_cases(run.problem), for_steps=True),
     Stage(CELLS, propose_from_cells, is_early=_suits_circuits),
@@ -173,8 +175,15 @@ STAGES: Final[tuple[Stage, ...]] = (
     Stage("own-predicates", propose_own_predicates, for_steps=True),
     Stage(LEARNER, propose_until_late, for_steps=True, is_early=_suits_general_learner),
 )
-"""``python -m bench ablate`` measures these and the last stages by their names."""
+"""``--trace`` records these and the last stages by their names."""
 LAST_STAGES: Final[tuple[Stage, ...]] = (
+    Stage("hard-table", propose_hard_goals),
     Stage("one-more-process", walk=_explore_one_more_process),
     Stage("long-search", propose_after_long_search, for_steps=True),
 )
+
+
+def list_traced_names() -> list[str]:
+    """All that ``--without`` can switch off: the stages, the tactics for cells, and the sources of atoms."""
+    stages = (stage.name for stage in (*STAGES, *LAST_STAGES))
+    return [*stages, *(method.run.__name__ for method in ORDER), *(f"atoms:{name}" for name in SOURCES)]

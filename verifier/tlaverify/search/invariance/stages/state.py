@@ -18,6 +18,7 @@ from tlaverify.induction.problem.folds import find_folds
 from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.problem.types import Typing
+from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.table.conjuncts import split_candidate
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
@@ -68,6 +69,7 @@ class SharedState(Struct, dict=True):
     runs        the last inference for each unproved goal.
     """
 
+    context: QuestionContext
     proved: GraphView
     open_types: set[Term] = field(default_factory=set)
     typing: Typing | None = None

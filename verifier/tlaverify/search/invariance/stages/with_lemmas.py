@@ -4,8 +4,8 @@ from collections.abc import Callable
 from math import inf
 from typing import Final
 
+from tlaverify.induction.engine.trace import TRACE
 from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
-from tlaverify.induction.graph.attempts import Depth
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.families import (
     guess_facts_for_lemmas,
@@ -230,10 +230,10 @@ def propose_learned(
         families |= guess_family_facts(instances)
     by_action = strategy.quorum_facts or bool(families)  # then each action alone is hard enough
     # If instances have many states, the tests in further ones take longer than the prover's other passes.
-    depth = Depth.PATIENT if all(sample.complete for sample in samples) else Depth.THOROUGH
+    budget = Cost.PROOF if all(sample.complete for sample in samples) else Cost.FALLBACK
 
     run.partial = lambda: _describe_open_search(run, synthesis)
-    found = yield from _learn_in_turns(run, synthesis, rounds, is_late, None if by_action else depth)
+    found = yield from _learn_in_turns(run, synthesis, rounds, is_late, None if by_action else budget)
     if found is Stop.PAUSED or (isinstance(found, Stop) and not strategy.reported):
         return None
     if isinstance(found, Stop):
@@ -247,11 +247,11 @@ def propose_learned(
 
 
 def _learn_in_turns(
-    run: InferenceRun, synthesis: Synthesis, rounds: float, is_late: Callable[[], bool], depth: Depth | None
+    run: InferenceRun, synthesis: Synthesis, rounds: float, is_late: Callable[[], bool], budget: float | None
 ) -> Proposals[LemmaProposal | Stop]:
     """Learn until an invariant is proved or passes the tests, with pauses for the other goals.
 
-    depth  for a trial that saves the tests if it succeeds; None for no trial.
+    budget  for a trial that saves the tests if it succeeds; None for no trial.
     """
 
     def must_pause() -> bool:
@@ -268,8 +268,8 @@ def _learn_in_turns(
             pause(Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH)
         synthesis.assume(run.shared.proved.lemmas)
         while isinstance(found := synthesis.find_candidate(end, share, must_pause), LemmaProposal):
-            if depth and (
-                _has_lost_type(synthesis) or (yield from _try_cells(run, synthesis, found, depth)).holds
+            if budget and (
+                _has_lost_type(synthesis) or (yield from _try_cells(run, synthesis, found, budget)).holds
             ):
                 return found
             if synthesis.passes_tests(found):
@@ -308,7 +308,7 @@ def _make_trial(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -
     if not graph.families:
         instances = [oracle.sample.instance for oracle in synthesis.oracles]
         graph = replace(graph, families=guess_facts_for_lemmas(instances, [*map(state_lemma, graph.lemmas)]))
-    return Proposal(problem, graph, Depth.PATIENT, Aim.TRIAL, restate=lambda f: make_readable(f, holds))
+    return Proposal(problem, graph, Cost.PROOF, Aim.TRIAL, restate=lambda f: make_readable(f, holds))
 
 
 def _choose_types(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal) -> Typing:
@@ -326,11 +326,11 @@ def _choose_types(run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal)
 
 
 def _try_cells(
-    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, depth: Depth
+    run: InferenceRun, synthesis: Synthesis, graph: LemmaProposal, budget: float
 ) -> Proposals[Feedback]:
-    """Have the cells proved until one fails, and then again at this depth."""
+    """Have the cells proved until one fails, and then again at this budget."""
     feedback = yield _make_trial(run, synthesis, graph)
-    return feedback if feedback.holds else (yield replace(feedback.again, depth=depth))
+    return feedback if feedback.holds else (yield replace(feedback.again, budget=budget))
 
 
 def _propose_invariant(
@@ -345,17 +345,22 @@ def _propose_invariant(
     if graph.by_action:
         feedback = yield replace(_make_trial(run, synthesis, graph), aim=Aim.ENTRY)
     else:
-        feedback = yield from _try_cells(run, synthesis, graph, Depth.PATIENT)
+        feedback = yield from _try_cells(run, synthesis, graph, Cost.PROOF)
     proof = feedback.proof
     run.partial = lambda: Inconclusive(tuple(proof.lemmas.values()), None, proof=proof)
     reasons = tuple(find_reasons(synthesis.oracles, graph, proof.problem.goal))
+    origins = (
+        synthesis.state.grammar.origins.get(literal.atom) for one in graph.lemmas for literal in one.literals
+    )
+    for source in sorted(set(filter(None, origins))):
+        TRACE.record(run.problem.name, f"atoms:{source}", 0.0, "used")
     run.on_stage("proving it for constants of every size")
     note_progress()
     if proof.graph.list_open_cells():
         if may_wait:
             return None
         pause(Cost.FULL_PROOF)
-        feedback = yield replace(feedback.again, depth=Depth.FULL, aim=Aim.TRIAL, exhaustive=True)
+        feedback = yield replace(feedback.again, budget=Cost.LONG_SEARCH, aim=Aim.TRIAL, exhaustive=True)
 
     feedback = yield replace(feedback.again, aim=Aim.REPORT, reasons=reasons)
     assert feedback.result is not None

@@ -2,16 +2,14 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Final
 
 from tlaverify.induction.assumptions.shapes import list_typed
-from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
-from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.engine.turns import Cost, pause, suspend_checkpoints
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Term, conjunction
+from tlaverify.kernel.term import Term
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.learn.synthesis import Synthesis
@@ -26,9 +24,6 @@ from tlaverify.search.invariance.stages.without_types import (
     propose_with_domains,
 )
 
-_TABLE_SECONDS: Final = 1.0
-"""Each dropped row costs a new table.  After so many nominal seconds, a circuit finds the others sooner."""
-
 
 def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
     """The property with its types alone, which suffices for a third of all properties."""
@@ -41,7 +36,7 @@ def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
     if is_doubted and run.has_cti(None):
         return
     if not run.has_open_types:
-        glance = yield Proposal(problem, depth=Depth.GLANCE)
+        glance = yield Proposal(problem, budget=Cost.PLAIN)
         if glance.failed and glance.failed.conjunct == glance.proof.types.name:
             shared.open_types.add(problem.typing.formula)
             # In a large system, this takes many seconds, and most goals do better with fewer types.
@@ -52,7 +47,7 @@ def propose_no_lemmas(run: InferenceRun) -> Proposals[None]:
     if problem.steps:  # an invariant first gets the other sources
         yield from propose_own_types(run)
     elif not run.is_large and list_typed(system, problem.searched) and (mine := run.find_mine()):
-        yield from propose_with_domains(run, mine, [], Depth.GLANCE)  # it may have better types than ours
+        yield from propose_with_domains(run, mine, [], Cost.PLAIN)  # it may have better types than ours
 
 
 def _propose_finite_types(run: InferenceRun) -> Proposals[None]:
@@ -62,40 +57,11 @@ def _propose_finite_types(run: InferenceRun) -> Proposals[None]:
         return
     problem = replace(run.problem, typing=run.problem.typing.with_facts(finite))
     with suspend_checkpoints():
-        feedback = yield Proposal(problem, (), Depth.BRIEF, Aim.TABLE, locate=True)
+        feedback = yield Proposal(problem, (), Cost.WRITTEN, Aim.TABLE, locate=True)
     if feedback.holds and feedback.result:
         run.shared.add(feedback.result)
         run.problem = problem
-        yield Proposal(problem, depth=Depth.GLANCE)
-
-
-def propose_table(run: InferenceRun) -> Proposals[None]:
-    """The open rows of all invariants together.  Those that fail are dropped, and all goals get the rest."""
-    problem, model = run.problem, run.shared.proved
-    pause(Cost.WRITTEN)  # the other goals go first, because a row that is proved alone depends on no other
-    if model.whole.has_table:
-        return
-    model.whole.has_table = True
-    goals = [goal for goal in problem.related or [problem.searched] if not model.find(goal)]
-    rows = [row for goal in goals for row in run.list_rows(goal) if not model.find(row)]
-    rows = [row for row in dict.fromkeys(rows) if row != problem.typing.formula and not run.is_costly(row)]
-    if len(rows) < 2 and not model.statements:  # that was tried alone
-        return
-    problem = replace(problem, typing=run.shared.typing or problem.typing)
-    deadline = get_seconds_spent() + _TABLE_SECONDS * run.budget
-    with suspend_checkpoints():
-        while rows and get_seconds_spent() < deadline:
-            lemmas = list(dict.fromkeys([*rows, *run.list_related_lemmas(conjunction(rows))]))
-            feedback = yield Proposal(problem, lemmas, Depth.GLANCE, Aim.TABLE)
-            if feedback.holds and feedback.result:
-                run.shared.add(feedback.result)
-            if feedback.holds:
-                return
-            if not feedback.rejected:  # the types have failed, and only states can suggest others
-                if not problem.typing.types or run.find_mine():
-                    return
-                problem = run.problem = replace(problem, typing=problem.typing.restrict(()))
-            rows = [row for row in rows if row not in feedback.rejected]
+        yield Proposal(problem, budget=Cost.PLAIN)
 
 
 def propose_proved_conjuncts(run: InferenceRun) -> Proposals[None]:
@@ -104,12 +70,14 @@ def propose_proved_conjuncts(run: InferenceRun) -> Proposals[None]:
         return
     implication = (yield from _derive_from_parts(run)) or (yield from _derive_from_related(run))
     if implication is not None:
-        yield replace(implication.again, depth=Depth.BRIEF, aim=Aim.PROOF, is_reported=True)
+        yield replace(implication.again, budget=Cost.WRITTEN, aim=Aim.PROOF, is_reported=True)
 
 
 def _derive_from_parts(run: InferenceRun) -> Proposals[Feedback | None]:
     """For a goal whose conjuncts were lemmas in the proofs of related goals."""
     problem, model = run.problem, run.shared.proved
+    if problem.plain is not None and model.find(problem.goal):
+        problem = run.problem = replace(problem, plain=None)
     if whole := model.find(problem.searched):
         return (yield from _derive(run, [whole.name]))
     parts = [model.find(part) for part in all_conjuncts(problem.searched, problem.system.definitions)]
@@ -144,7 +112,7 @@ def _derive(run: InferenceRun, names: Sequence[str]) -> Proposals[Feedback | Non
     model = run.shared.proved
     formulas = [model.rows[name].formula for name in names]
     problem = model.use_proved_types(run.problem, names)
-    feedback = yield Proposal(problem, formulas, Depth.GLANCE, Aim.IMPLICATION)
+    feedback = yield Proposal(problem, formulas, Cost.PLAIN, Aim.IMPLICATION)
     return feedback if feedback.holds else None
 
 

@@ -3,8 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
-from tlaverify.induction.engine.turns import suspend_checkpoints
-from tlaverify.induction.graph.attempts import Depth
+from tlaverify.induction.engine.turns import Cost, suspend_checkpoints
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.finiteness import CARDINALITY, IS_FINITE
 from tlaverify.induction.problem.folds import find_folds
@@ -39,7 +38,7 @@ def propose_own_types(
     own = variables_in(conjunction([problem.stated, *lemmas]), system.definitions)
     with suspend_checkpoints():  # or another goal would begin its long attempts halfway
         if not lemmas:
-            yield Proposal(replace(problem, typing=problem.typing.restrict(())), depth=Depth.GLANCE)
+            yield Proposal(replace(problem, typing=problem.typing.restrict(())), budget=Cost.PLAIN)
         reads_all = not may_read_all and FEW_VARIABLES < len(own) == len(system.variables)
         if run.has_costly_goal or reads_all or (mine := run.find_mine()) is None:
             return
@@ -47,17 +46,17 @@ def propose_own_types(
         records = [r.list_type_facts() for r in roots if any(path.fields for path in r.list_descendants())]
         if all(map(unproved.isdisjoint, records)):  # no goal has failed with these records' types
             typed = [*_list_types(mine, own), *lemmas]
-            rejected = (yield from propose_with_domains(run, mine, typed, Depth.BRIEF)).rejected
+            rejected = (yield from propose_with_domains(run, mine, typed, Cost.WRITTEN)).rejected
             if not set(rejected).difference(lemmas):
                 return
             unproved.update(*(types for types in records if types[-1:] == [*rejected]))
-        yield from propose_with_domains(run, mine, [*lemmas], Depth.GLANCE)  # these are often enough
+        yield from propose_with_domains(run, mine, [*lemmas], Cost.PLAIN)  # these are often enough
         if not all(map(unproved.isdisjoint, records)):  # one hard field must not cost the others their types
-            yield from propose_with_domains(run, mine, [*lemmas], Depth.BRIEF, with_parts=True)
+            yield from propose_with_domains(run, mine, [*lemmas], Cost.WRITTEN, with_parts=True)
 
 
 def propose_with_domains(
-    run: InferenceRun, mine: Mine, lemmas: list[Term], depth: Depth, with_parts: bool = False
+    run: InferenceRun, mine: Mine, lemmas: list[Term], budget: float, with_parts: bool = False
 ) -> Proposals[Feedback]:
     """The goal with these and the proved lemmas.  Only domains are typed, unless ``with_parts`` is set."""
     problem, domains = run.problem, run.shared.domains
@@ -69,7 +68,7 @@ def propose_with_domains(
     finite = filter(mine.is_true, list_counted_variables(problem.searched, mine.system))  # some may be None
     proved = run.list_related_lemmas(problem.stated)
     lemmas = list(dict.fromkeys((*lemmas, *finite, *proved)))
-    return (yield Proposal(replace(problem, typing=typing), lemmas, depth))
+    return (yield Proposal(replace(problem, typing=typing), lemmas, budget))
 
 
 def find_shared_types(run: InferenceRun, mine: Mine, read: set[Symbol]) -> SharedTypes:
