@@ -37,6 +37,21 @@ THEOREM GoodHidden == ASSUME N \in Nat PROVE Other BY DEF Other
 Later == One => x > 0
 THEOREM GoodIdle == Init => Later BY DEF Init, Later, One
 
+Never == BadInit => x = 7
+THEOREM Typed == ASSUME x \in Int PROVE Never BY DEF Never, BadInit
+THEOREM Disjunct == ~BadInit \/ x = 7 BY DEF BadInit
+THEOREM Arm == IF BadInit THEN x = 7 ELSE TRUE BY DEF BadInit
+THEOREM GoodDisjunct == ~Init \/ x = 0 BY DEF Init
+
+Leaves == []One => <>~One
+NotAlways == []One => <>FALSE
+THEOREM GoodLeaves == Spec => Leaves
+<1>1. Init => ~One BY DEF Init, One
+<1> QED BY <1>1, PTL DEF Spec, Leaves
+THEOREM GoodNotAlways == Spec => NotAlways
+<1>1. Init => ~One BY DEF Init, One
+<1> QED BY <1>1, PTL DEF Spec, NotAlways
+
 Absurd == FALSE
 LEMMA GoodDenial == ASSUME N \in Nat, N < 0 PROVE ~TRUE OBVIOUS
 LEMMA GoodName == BadInit => Absurd BY DEF BadInit

@@ -66,7 +66,8 @@ class TheoremCase(Struct, frozen=True):
     @property
     def is_refutation(self) -> bool:
         """Whether it says that its premises cannot hold."""
-        return builtin("FALSE") in (self.goal, *self.premises)
+        denied = builtin("[]", negation(self.goal.args[0])) if is_builtin(self.goal, "<>") else None
+        return builtin("FALSE") in (self.goal, *self.premises) or denied in self.premises
 
     @property
     def goal_bounds(self) -> dict[Term, Bound]:
@@ -108,6 +109,8 @@ def is_falsehood(formula: Term, definitions: Definitions) -> bool:
 
 def _read_truth(formula: Term, definitions: Definitions) -> bool | None:
     inner = unfold_head(formula, definitions)
+    if is_builtin_of(inner, ("[]", "<>")):
+        return _read_truth(inner.args[0], definitions)
     if is_builtin(inner, "~"):
         denied = _read_truth(inner.args[0], definitions)
         return None if denied is None else not denied
@@ -136,28 +139,33 @@ class _Splitter:
             moved = replace(case, goal=sides[1], antecedents=(*case.antecedents, sides[0]))
             for narrower in self.add_premises(moved, [sides[0]]):
                 yield from self.split_goal(narrower)
+        elif self._enters_claim and is_builtin(inner := unfold_head(goal, self._definitions), "=>"):
+            # A named implication may be meant for other states than the premises allow, but for some.
+            constant = tuple(one for one in case.premises if self._is_constant(one))
+            yield from self.split_goal(TheoremCase(inner, case.symbols, constant))
         else:
             yield case
 
     def _open_goal(self, case: TheoremCase) -> Term:
         """Expand the goal's definition, unless it is the property that is claimed.
 
-        The Inv of ``Init => Inv`` has no parts either: its implications are meant for other states, too.
+        The Inv of ``Init => Inv`` stays closed, too: its implications are meant for other states, too.
         """
         inner = unfold_head(case.goal, self._definitions)
         if self._is_temporal(inner):
             is_claim = not self._enters_claim and any(map(self._has_steps, case.premises))
         elif self._enters_claim:
-            is_claim = any(level_of(one, self._definitions) > Level.CONSTANT for one in case.premises)
+            is_claim = not all(map(self._is_constant, case.premises))
         else:
             is_claim = bool(case.premises)
         return case.goal if is_claim else inner
 
     def _read_implication(self, goal: Term) -> tuple[Term, Term] | None:
-        r"""The sides of ``A => B``.  A temporal one may also be written ``~A \/ B`` or ``~(A /\ ~B)``."""
+        r"""The sides of ``A => B``.  A part or a temporal one may also be written ``~A \/ B``, or with IF."""
         if is_builtin(goal, "=>"):
             return goal.args[0], goal.args[1]
-        if not self._is_temporal(goal):
+        is_choice = self._enters_claim and is_builtin_of(goal, ("IF", "\\/"))
+        if not (is_choice or self._is_temporal(goal)):
             return None
         if is_builtin(goal, "~"):
             return goal.args[0], builtin("FALSE")
@@ -197,6 +205,9 @@ class _Splitter:
         bounds, body = open_bind(quantified, declare)
         symbols = (*case.symbols, *(bound.symbol for bound in bounds))
         return replace(case, symbols=symbols, premises=(*case.premises, *list_memberships(bounds))), body
+
+    def _is_constant(self, formula: Term) -> bool:
+        return level_of(formula, self._definitions) is Level.CONSTANT
 
     def _is_temporal(self, formula: Term) -> bool:
         return level_of(formula, self._definitions) is Level.TEMPORAL
