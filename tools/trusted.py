@@ -91,7 +91,10 @@ FOR_HOLDS = (
     "solvers/incremental",
     "induction/finite/*",
     "induction/assumptions/free_choices",
-    *(f"induction/table/{name}" for name in ("certificate", "columns", "conjuncts", "fixed_cells", "run", "start", "summary")),
+    *(
+        f"induction/table/{name}"
+        for name in ("certificate", "columns", "conjuncts", "fixed_cells", "run", "start", "summary")
+    ),
 )
 """What the result *holds* rests on besides the language, as patterns of files."""
 NOT_FOR_HOLDS = ("definedness", "draw", "errors", "last_check", "unroll")

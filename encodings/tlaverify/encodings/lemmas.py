@@ -19,7 +19,7 @@ from tlaverify.kernel.sequent import Definitions, Sequent
 from tlaverify.kernel.term import Bound, Lambda, Let, Symbol, Term, builtin, ref
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.expand import Expander
-from tlaverify.obligations.prepare import Notation
+from tlaverify.obligations.prepare import Wording
 from tlaverify.obligations.recursion import with_known_forms
 from tlaverify.obligations.temporal.local import local_formula
 lazy from tlaverify.language.semantics.load import KnownModules, load_module
@@ -34,9 +34,9 @@ class Lemmas:
     notation  how the sequent writes the operators of the library.
     """
 
-    def __init__(self, notation: Notation | None = None) -> None:
+    def __init__(self, notation: Wording | None = None) -> None:
         self.stated: set[Term] = set()
-        self.notation: Final = notation or Notation()
+        self.notation: Final = notation or Wording()
 
     def instance(self, name: str, *values: Term) -> Fact:
         """A lemma with closed first-order values for its NEW symbols, in order.  Its operators come first."""

@@ -54,7 +54,7 @@ from tlaverify.kernel.term import (
     negation,
     ref,
 )
-from tlaverify.obligations.prepare import Notation
+from tlaverify.obligations.prepare import Wording
 from tlaverify.obligations.recursion import Unfolding
 
 _MAX_SEQUENTS = 64
@@ -109,7 +109,7 @@ def split(
     recursive: tuple[Unfolding, ...] = (),
     *,
     unfolds: bool = True,
-    notation: Notation | None = None,
+    notation: Wording | None = None,
 ) -> list[OpenSequent]:
     """The sequents to prove, at most a few dozen.
 

@@ -29,7 +29,7 @@ _MAX_INSTANCES: Final = 8
 """The largest number of instances of one schema."""
 
 
-class Notation(Struct, frozen=True):
+class Wording(Struct, frozen=True):
     """How the terms of an obligation write defined operators.  A law must write them in the same way.
 
     visible    the definitions that are expanded.
@@ -57,7 +57,7 @@ class Prepared(Struct, frozen=True):
     goal: Term
     names: tuple[str, ...]
     recursive: tuple[Unfolding, ...] = ()
-    notation: Notation = Notation()
+    notation: Wording = Wording()
 
 
 def prepare(obligation: Obligation) -> Prepared:
@@ -131,7 +131,7 @@ class _Preparation:
         check_first_order((*terms, goal, *(axiom.statement for r in recursive for axiom in r.axioms)))
         visible, forms = self._obligation.visible, self._specialiser.list_uninterpreted()
         operators = frozenset(symbol.name.partition("$")[0] for symbol in (*visible, *forms.values()))
-        return Prepared(terms, goal, names, recursive, Notation(visible, forms, operators))
+        return Prepared(terms, goal, names, recursive, Wording(visible, forms, operators))
 
     def _instances(self, schema: Schema) -> Iterator[Term]:
         """First-order instances of a schema of constant level."""

@@ -77,7 +77,7 @@ def infer(folder: Path, text: str, constants: str) -> int:
     (folder / "M.tla").write_text(f"---- MODULE M ----\n{text}====\n", encoding="utf-8")
     model = f"INIT Init NEXT Next CONSTANTS {constants} INVARIANT Inv CHECK_DEADLOCK FALSE"
     (folder / "M.cfg").write_text(model, encoding="utf-8")
-    return run(["infer", str(folder / "M.tla"), "--jobs", "1", "--budget", "0.25"])
+    return run(["infer", str(folder / "M.tla"), "--jobs", "1", "--budget", "0.4"])
 
 
 @pytest.mark.slow

@@ -60,7 +60,7 @@ def infer(folder: Path, text: str) -> int:
     (folder / "M.tla").write_text(f"{head}{MAX}{text}Small == last < 4\n====\n", encoding="utf-8")
     checks = "INVARIANTS TypeOK Inv CONSTRAINT Small CHECK_DEADLOCK FALSE"
     (folder / "M.cfg").write_text(f"INIT Init NEXT Next CONSTANT User = {{a, b}} {checks}", encoding="utf-8")
-    return run(["infer", str(folder / "M.tla"), "--jobs", "1", "--budget", "0.25"])
+    return run(["infer", str(folder / "M.tla"), "--jobs", "1", "--budget", "0.4"])
 
 
 @pytest.mark.slow

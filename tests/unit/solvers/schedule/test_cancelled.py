@@ -7,8 +7,9 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.cancel import Cancellation
-from tlaverify.solvers.schedule.job import CANCELLED, Goal
+from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import CANCELLED
 from tlaverify.solvers.schedule.run import results
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 

@@ -29,10 +29,10 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.cancel import Cancellation
-from tlaverify.solvers.schedule.job import CANCELLED, Goal
+from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.result import CANCELLED, Result
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 _LOG: Final = logging.getLogger(__name__)

@@ -9,10 +9,10 @@ from tlaverify.kernel.meter import METER, Operation, charge, checkpoint
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.verdict import Unknown
-from tlaverify.solvers.schedule.job import CANCELLED, Goal
+from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.module_cache import TrialCache
 from tlaverify.solvers.schedule.options import Options
-from tlaverify.solvers.schedule.result import Result, result_for
+from tlaverify.solvers.schedule.result import CANCELLED, Result, result_for
 from tlaverify.solvers.schedule.run import nominal_microseconds
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 

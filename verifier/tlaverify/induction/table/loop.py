@@ -53,7 +53,8 @@ class CellLoop:
         self.types_price = types_price
         self.awaits_types = False
         self._order: Final = [method for method in ORDER if method.run.__name__ not in TRACE.without]
-        self._factor: Final = table.prover.trials.prover.options.budget
+        # A smaller budget shortens the solvers' searches, but not the reading and the encoding.
+        self._factor: Final = max(1.0, table.prover.trials.prover.options.budget)
         self._tried: Final[dict[tuple[Method, CellKey], Hashable]] = {}
         """What was known about a cell when a method was last tried for it."""
         self._series: Final[defaultdict[Method, _Series]] = defaultdict(_Series)

@@ -10,8 +10,7 @@ from tlaverify.kernel.verdict import Cause, Error, Unknown, Verdict
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.hinted import HINT
-from tlaverify.solvers.schedule.result import CANCELLED as CANCELLED
-from tlaverify.solvers.schedule.result import Attempt, Result, result_for
+from tlaverify.solvers.schedule.result import CANCELLED, Attempt, Result, result_for
 from tlaverify.solvers.schedule.tally import Tally
 from tlaverify.solvers.schedule.task import Report, Task, cost
 from tlaverify.solvers.schedule.tools import Plan

@@ -20,6 +20,7 @@ from tlaverify.induction.problem.finiteness import eliminate_counting
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.tactics.core import CorePlan, read_core
 from tlaverify.induction.table.tactics.premises import LONG_SEARCH, is_cut_short, make_plain_plan
+from tlaverify.induction.table.tactics.rows import is_slow_row
 from tlaverify.kernel.structs import replace
 
 _WITH_SORTS: Final = Effort("", 0.2, ("sorted",))
@@ -36,7 +37,7 @@ def assume_core(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """The conjuncts that a cell needs for fixed constants mostly suffice for all."""
     core = read_core(table, key)
     if table.knows_premises:
-        yield core.plan
+        yield from () if is_slow_row(table, key) else [core.plan]
         return
     # The theorems about operators take seconds to guess and to prove.
     plain = replace(core.plan, facts=())
@@ -72,6 +73,8 @@ def instantiate_quorums(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
 
 def cite_other_facts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """With the theorems about operators and without, and with instances of the laws of sizes."""
+    if is_slow_row(table, key):
+        return
     core = read_core(table, key).with_quorums()
     yield core.plan
     yield from _vary_facts(core)

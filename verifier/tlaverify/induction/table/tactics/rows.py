@@ -12,23 +12,24 @@ from tlaverify.induction.table.open_table import OpenTable
 
 
 def split_slow_row(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
-    """With more facts and the same resources, it would be cut short again."""
-    return _split_if(_is_cut_short(table, key), table, key)
+    return _split_if(is_slow_row(table, key), table, key)
 
 
 def split_row(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """In a large system, a row gets no attempts for sizes and operators."""
     has_sizes = table.builder.sizes.matter and is_large(table.graph.system)
-    return _split_if(table.locates or has_sizes or _is_cut_short(table, key), table, key)
+    return _split_if(table.locates or has_sizes or is_slow_row(table, key), table, key)
 
 
 def split_row_with_sizes(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """A row gets no structured proof."""
-    return _split_if(table.builder.sizes.matter or _is_cut_short(table, key), table, key)
+    return _split_if(table.builder.sizes.matter or is_slow_row(table, key), table, key)
 
 
-def _is_cut_short(table: OpenTable, key: CellKey) -> bool:
-    return key in table.graph.failures and table.graph.failures[key].is_cut_short
+def is_slow_row(table: OpenTable, key: CellKey) -> bool:
+    """Whether the solvers have run out of resources for all actions.  With other facts, they would again."""
+    failure = table.graph.failures.get(key)
+    return failure is not None and failure.is_cut_short and table.builder.can_split(key)
 
 
 def _split_if(is_useful: bool, table: OpenTable, key: CellKey) -> Iterator[CellPlan]:

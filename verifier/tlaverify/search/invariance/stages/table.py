@@ -51,12 +51,26 @@ def _propose_together(run: InferenceRun, budget: float) -> Proposals[None]:
         while goals:
             filling = _fill_table(run, [*proved, *goals], budget)
             if not (failed := _list_failed(filling.cells)):
+                if _rests_on_switch(filling.cells) and len([*proved, *goals]) > 1:
+                    yield from _propose_alone(run, goals, budget)
                 yield from _propose_proved(run, filling, goals, proved)
                 return
             kept = [goal for goal in goals if failed.isdisjoint(run.list_rows(goal))]
             if filling.cells.fixed.refuted:  # more effort cannot help
                 tried.update((goal, Cost.FULL_PROOF) for goal in goals if goal not in kept)
             goals = kept if kept != goals and get_seconds_spent() < deadline else []
+
+
+def _rests_on_switch(cells: CandidateCells) -> bool:
+    return any(is_builtin(one, "=") for plan in cells.table.graph.plans.values() for one in plan.assumptions)
+
+
+def _propose_alone(run: InferenceRun, goals: Sequence[Term], budget: float) -> Proposals[None]:
+    """A switch such as ``Lossy = FALSE`` narrows a theorem, so each goal must need it for itself."""
+    for goal in sorted(goals, key=lambda goal: goal == run.problem.goal):  # its proof ends this search
+        filling = _fill_table(run, [goal], budget)
+        if not _list_failed(filling.cells) and not _rests_on_switch(filling.cells):
+            yield from _propose_proved(run, filling, [goal], ())
 
 
 def _fill_table(run: InferenceRun, formulas: Sequence[Term], budget: float) -> Filling:
