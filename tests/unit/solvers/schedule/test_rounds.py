@@ -10,10 +10,12 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
+from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.record import is_reproducible
 from tlaverify.solvers.schedule.result import PAUSED, Result
 from tlaverify.solvers.schedule.run import run
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 Make = Callable[..., Obligation]
 Settings = Callable[..., Options]
@@ -85,4 +87,15 @@ def test_a_stopped_run_tells_the_hard_obligations_from_the_rest(obligation: Make
     todo = [obligation(goal, f"o{n}") for n, goal in enumerate([LATE, EASY, EASY])]
     hard, easy, last = run(todo, options(ROUNDS, jobs=1), call_at(1, press_ctrl_c), in_rounds=True).results
     assert (hard.verdict, easy.proved, last.verdict) == (Unknown(PAUSED), True, Unknown("interrupted"))
+    assert not is_reproducible(hard)
+
+
+def test_no_cache_keeps_what_was_cancelled_between_two_rounds(obligation: Make, options: Settings) -> None:
+    todo = [obligation(goal, f"o{n}") for n, goal in enumerate([LATE, EASY])]
+    settings = options(ROUNDS, jobs=1)
+    token = Cancellation()
+    with WorkerPool(settings) as pool:
+        pool.token = token
+        hard, easy = run(todo, settings, lambda _: token.cancel(), pool=pool, in_rounds=True).results
+    assert easy.proved and not hard.proved
     assert not is_reproducible(hard)

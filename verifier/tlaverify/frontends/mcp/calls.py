@@ -40,8 +40,11 @@ lazy from tlaverify.check.session.module_files import check_module_name
 lazy from tlaverify.induction.table.written.target import ProofTarget
 lazy from tlaverify.models.modelcheck.exploration import MAX_STATES
 
-_NOTICE_SECONDS: Final = 1.0
-"""The time that the work gets to notice its cancelled token, before it is interrupted as by Ctrl-C."""
+_NOTICE_SECONDS: Final = 4.0
+"""The time that the work gets to notice its cancelled token, before it is interrupted as by Ctrl-C.
+
+An interrupt loses a partial result that is being written, which can take seconds on a busy machine.
+"""
 
 
 def serve() -> None:

@@ -32,7 +32,7 @@ from tlaverify.kernel.verdict import (
 )
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.solvers.schedule.cache import is_cacheable
-from tlaverify.solvers.schedule.result import Attempt, Parts, Result
+from tlaverify.solvers.schedule.result import CANCELLED, Attempt, Parts, Result
 from tlaverify.solvers.schedule.stored import structure, to_json
 
 
@@ -101,8 +101,8 @@ def is_reproducible(result: Result) -> bool:
     match result.verdict:
         case Proved() | Omitted():
             return True
-        case Unknown():
-            return bool(result.attempts) and all(_lasts(a) for a in result.attempts)
+        case Unknown(reason):  # a cancelled obligation has the attempts of its finished rounds
+            return reason != CANCELLED and bool(result.attempts) and all(_lasts(a) for a in result.attempts)
         case Refuted() | Error():
             return False
 
