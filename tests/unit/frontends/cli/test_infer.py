@@ -16,10 +16,9 @@ from named_problems import read_problem
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.frontends.cli.start import run
-from tlaverify.induction.engine.checker import Checker
-from tlaverify.induction.graph.trials import CellTrials
 from tlaverify.induction.problem.additions import open_module
-from tlaverify.induction.question.subject import Question
+from tlaverify.induction.question.context import QuestionContext
+from tlaverify.induction.question.subject import Question, read_subject
 from tlaverify.report.answers.property_text import attempt_lines
 from tlaverify.report.answers.text import outcome_lines
 from tlaverify.report.schemas import read_schema
@@ -240,12 +239,13 @@ def test_an_invalid_question_is_a_usage_error(
 def test_ctrl_c_keeps_what_was_found(folder: Path) -> None:
     def describe_search(reported: Callable[[str], None]) -> str:
         workspace = Workspace()
+        question = Question(folder / "Lock.tla", ("Safe",))
+        subject = read_subject(question, workspace, ())
         module, additions = open_module(workspace, folder / "Lock.tla", (), (), ())
         problem = read_problem(module, "Safe", additions=additions)
         with Prover(Options(jobs=1)) as prover:
-            file = folder / "LockInductive.tla"
-            checker = CellTrials(Checker(prover), workspace, file, (folder,), reported)
-            shared = SharedState(GraphView(problem, checker))
+            context = QuestionContext(question, subject, workspace, prover, (), None, reported)
+            shared = SharedState(context, GraphView(problem, context.trials))
             outcome: Inference = infer(InferenceRun(problem, shared, prover, reported))
         return "\n".join(outcome_lines(problem, outcome, 96))
 

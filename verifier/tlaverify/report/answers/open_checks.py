@@ -33,6 +33,8 @@ def open_lines(report: InferReport, command: Callable[[str], str]) -> Iterator[s
         yield f"{name} is not proved: {explain_failure(name, attempt)}"
         if isinstance(attempt.outcome, Inconclusive):
             yield from _describe_progress(attempt.outcome)
+        elif isinstance(attempt.outcome, Synthesised):
+            yield from _describe_refuted_step(attempt.outcome)
         yield f"  next: {_suggest_next_step(answer, attempt, command(name))}"
         if isinstance(attempt.outcome, Inconclusive) and attempt.outcome.spent and not attempt.proved_for:
             yield from (f"  or {r.advice}: {r.command(command(name))}" for r in suggest_retries(answer)[:1])
@@ -56,6 +58,12 @@ def _describe_progress(outcome: Inconclusive) -> Iterator[str]:
         yield "  " + shorten(f"{lead}: {_write_values(values)}", _MAX_WIDTH)
         if constants := {c: v for c, v in step.way.instance.constants.items() if c.name != to_text(v)}:
             yield "  " + shorten(f"with the constants {_write_values(constants)}", _MAX_WIDTH)
+
+
+def _describe_refuted_step(outcome: Synthesised) -> Iterator[str]:
+    steps = [found.counterexample for found in outcome.checked.refutations if found.reading.inductive]
+    for step in steps[:1]:
+        yield "  " + shorten(f"a counterexample begins in: {_write_values(step.state)}", _MAX_WIDTH)
 
 
 def _write_values(values: Mapping[Symbol, Value]) -> str:
