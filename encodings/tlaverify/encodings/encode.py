@@ -33,7 +33,7 @@ from tlaverify.obligations.temporal.leaf import decide_temporal
 
 __all__ = ["STRATEGIES", "VERSION", "NotApplicable", "encode", "encode_named", "form_digest", "hypotheses_of"]
 
-VERSION: Final = "48"
+VERSION: Final = "49"
 """The version of the encodings. It must change whenever the text of some query may change."""
 
 

@@ -1,6 +1,7 @@
 """Sets: membership, inclusion, enumeration, union, filter, map, powerset, products."""
 
 from collections.abc import Callable
+from typing import Final
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import BindRule, Encoder, Env, Rule
@@ -9,7 +10,11 @@ from tlaverify.encodings.rules.by_form import by_cases, enumeration, equal, stri
 from tlaverify.encodings.smt import FALSE, TRUE, Expr
 from tlaverify.encodings.types import ANY, AnyT, SetT, TupT, Type, combine, flat, merge
 from tlaverify.encodings.values import BoolVal, SetVal, TupVal, UVal, Value
-from tlaverify.kernel.term import Apply, Bind
+from tlaverify.kernel.term import Apply, Bind, Term, is_builtin_of
+
+_SET_CONSTRUCTORS: Final = frozenset(
+    ("{}", "..", "\\X", "RECSET", "[->]", "SUBSET", "UNION", "\\cup", "\\cap", "\\")
+)
 
 
 def _in(enc: Encoder, t: Apply, env: Env) -> Value:
@@ -192,7 +197,14 @@ def _map(enc: Encoder, t: Bind, env: Env) -> Value:
         wholes = tuple((hint, UVal(enc.to_u(base))) for hint, base in binds)
         return enc.set_u(lambda x: enc.quantify(False, wholes, lambda v: equal(enc, UVal(x), image(v))))
 
-    return SetVal(member, types, over, name)
+    # The elements of a domain that is written out have forms, which they would lose as values of U.
+    is_written = any(_is_written_set(b.domain) for b in t.bounds)
+    return SetVal(member, types, over, None if is_written else name)
+
+
+def _is_written_set(term: Term | None) -> bool:
+    """Whether the term builds a set from its parts, unlike a variable or the value of a function."""
+    return isinstance(term, Bind) or is_builtin_of(term, _SET_CONSTRUCTORS)
 
 
 RULES: dict[str, Rule] = {
