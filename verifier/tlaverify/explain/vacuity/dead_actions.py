@@ -4,7 +4,7 @@ A specification without steps preserves every invariant, so its proof says littl
 because an action may need a larger instance.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Final
 
@@ -13,9 +13,9 @@ from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import builtin, is_builtin
 from tlaverify.models.states.constants import small_instances
-from tlaverify.models.states.explore import State, is_huge
+from tlaverify.models.states.explore import STEPS_PER_STATE, State
 from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.models.states.walks import spread
 from tlaverify.models.systems.system import Action, TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
@@ -28,6 +28,8 @@ _MAX_STATES: Final = 2_000
 """The number of states to explore if some actions have not occurred yet."""
 _WALKED_STATES: Final = 3_000
 """The number of states on random walks, which reach actions that occur later."""
+_ITERATIONS: Final = STEPS_PER_STATE * _WALKED_STATES
+"""The budget of the walks, and of testing the actions in states.  If it ends first, there is no note."""
 
 
 def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
@@ -41,14 +43,12 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
         if idle and not complete:
             idle, complete = _idle(instance, _MAX_STATES)
         if idle and not complete:
-            first_states = [*islice(instance.initial(), _FIRST_STATES)]
-            _strike_active(
-                idle, instance, spread(instance, _WALKED_STATES, lambda s: not is_huge(s), first_states)
-            )
             instance = small_instances(system, 1)[0]
-            alone, complete = _idle(instance, _MAX_STATES) if idle else ({}, True)
+            alone, complete = _idle(instance, _MAX_STATES)
             idle = {n: idle[n] or alone[n] for n in idle.keys() & alone.keys()}
-    except NotExplored, RecursionError:
+            if idle and complete:
+                _strike_on_walks(idle, first)
+    except NotExplored, OutOfSteps, RecursionError:
         return
     if not complete or instance.reach.cut or first.reach.cut:
         return
@@ -103,19 +103,29 @@ def _idle(instance: Instance, limit: int) -> tuple[dict[int, bool], bool]:
     """
     reached = instance.explore(limit)
     left = dict.fromkeys(set(range(len(instance.system.actions))) - set(reached.actions), False)
-    _strike_active(left, instance, reached.states)
+    with instance.allowing(_ITERATIONS):
+        _strike_active(left, instance, reached.states)
     return left, reached.complete
 
 
-def _strike_active(left: dict[int, bool], instance: Instance, states: Iterable[State]) -> None:
+def _strike_on_walks(left: dict[int, bool], instance: Instance) -> None:
+    """Like ``_strike_active``, for states on random walks.  Raises OutOfSteps if steps are costly."""
+    with instance.allowing(_ITERATIONS):
+        starts = [*islice(instance.initial(), _FIRST_STATES)]
+        states = spread(instance, _WALKED_STATES, lambda _: True, starts)
+        _strike_active(left, instance, states)
+
+
+def _strike_active(left: dict[int, bool], instance: Instance, states: Sequence[State]) -> None:
     """Remove the actions that change one of the states, and mark the others if they occur."""
-    for state in states:
-        if not left:
-            break
-        steps = list(instance.steps(state))
-        final = all(after == state for _, after in steps)
-        for number, after in steps:
-            if number in left:
-                left[number] = True
-                if after != state or (final and _stutters(instance.system, instance.system.actions[number])):
-                    del left[number]
+    for number in list(left):
+        take = instance.action(number)
+        is_for_final_states = _stutters(instance.system, instance.system.actions[number])
+        for state in states:
+            if not (successors := take(state)):
+                continue
+            left[number] = True
+            changes = any(after != state for after in successors)
+            if changes or (is_for_final_states and all(s == state for s in instance.successors(state))):
+                del left[number]
+                break

@@ -6,7 +6,7 @@ from functools import cache
 from itertools import islice
 from typing import Final
 
-from tlaverify.models.states.explore import State
+from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 
 _WALK_STEPS: Final = 12
@@ -19,7 +19,8 @@ def spread(
 ) -> list[State]:
     """Sample states by short random walks, each starting from a state that is already known.
 
-    Each step takes a random action, so that rare actions are not lost among frequent ones.
+    Each step takes a random action, so that rare actions are not lost among frequent ones.  A walk ends
+    before a huge state.
 
     start  the states to begin with; by default the initial ones.
     """
@@ -43,6 +44,8 @@ def spread(
                 break
             state = choose.choice(choose.choice(by_action))
             if state not in seen:
+                if is_huge(state):
+                    break
                 seen.add(state)
                 order.append(state)
         if len(order) >= limit:

@@ -38,7 +38,7 @@ _STATES_BEFORE_NAMED_PROOFS: Final = 500
 """The same if only named invariants are asked for."""
 _SMALL_MODEL_SECONDS: Final = 0.3
 """A circuit that excludes such values takes about as long, so a smaller model is explored to its end."""
-_NAMED_SECONDS: Final = 3.0
+_NAMED_SECONDS: Final = 2.0
 """A user who names invariants waits for those, so the search for other errors ends sooner."""
 _UNREDUCED_STATES: Final = 120_000
 """The states in which to look for a violation that SYMMETRY or VIEW hides, if a search suggests one.
