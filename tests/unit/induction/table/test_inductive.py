@@ -438,6 +438,21 @@ def test_a_cancelled_call_returns_the_cells_so_far_and_writes_no_file(tmp_path: 
     assert sorted(tmp_path.rglob("*")) == before
 
 
+def test_an_interrupt_while_the_types_change_keeps_the_table() -> None:
+    """The columns are announced first with the narrow types, and then with their shapes."""
+    calls = count(1)
+
+    def interrupt(_: object) -> None:
+        if next(calls) == 2:
+            raise KeyboardInterrupt
+
+    module = Path(__file__).parents[3] / "cases" / "narrow-types" / "Phase.tla"
+    result = api.inductive(module, ["Inv"], on_columns=interrupt, job=api.Job(api.Options(jobs=1)))
+    found = inductive_document(result, []).as_object()
+    assert found["exit"] == 130
+    assert cells(found)
+
+
 def test_the_page_has_the_same_table(capsys: Capture) -> None:
     found = asked(
         capsys, "Lock.tla", "--invariant", "Inv", "--lemma", '"<b>" = "<b>"', "--report", "page.html"

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from typing import Final
 
 
-class Trace(threading.local):
+class AttemptTrace(threading.local):
     """Like the meter, it belongs to a thread, so that no search has to pass it on.
 
     write    gets each line; None if nobody has asked for a trace.
@@ -24,7 +24,7 @@ class Trace(threading.local):
             self.write(json.dumps(entry))
 
 
-TRACE: Final = Trace()
+TRACE: Final = AttemptTrace()
 
 
 @contextmanager

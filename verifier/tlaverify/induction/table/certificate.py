@@ -20,7 +20,7 @@ from tlaverify.solvers.schedule.cache import DISAGREES
 from tlaverify.solvers.schedule.result import Result
 
 
-class Certificate(Struct, frozen=True):
+class TableCertificate(Struct, frozen=True):
     """What the last checks of a table without open cells have found.
 
     objection  why the cells do not answer the question; empty if they do.
@@ -37,7 +37,7 @@ class Certificate(Struct, frozen=True):
         return not self.objection and not self.in_model.violated
 
 
-def certify(filling: Filling, disagreements: Sequence[Result]) -> Certificate | None:
+def certify(filling: Filling, disagreements: Sequence[Result]) -> TableCertificate | None:
     """Check the proved cells again as one proof, and make sure that the answer is not vacuous.
 
     disagreements  the results for which ``--recheck`` has contradicted the cache, also during this call.
@@ -60,7 +60,7 @@ def certify(filling: Filling, disagreements: Sequence[Result]) -> Certificate | 
     if filling.options.wants_proof:  # the file has them all, and fails if one does
         own = cells.table.builder.outline.own
         cells.theorems.audit(unit.name for unit in own if unit.keyword and unit.name.isidentifier())
-    return Certificate(objection, in_model, _examine_premise(filling, work))
+    return TableCertificate(objection, in_model, _examine_premise(filling, work))
 
 
 def list_unused_assumptions(filling: Filling) -> set[Term]:

@@ -21,7 +21,7 @@ from tlaverify.induction.graph.cells import INIT, NEXT, WHOLE, CellKey, CellPlan
 from tlaverify.induction.graph.prover import MAX_OPEN_STEPS
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.open_table import OpenTable
-from tlaverify.induction.table.tactics.order import ORDER, Refuter, Tactic
+from tlaverify.induction.table.tactics.order import ORDER, CellRefuter, Tactic
 
 _PATIENCE: Final = 3.0
 """The nominal seconds that a tactic may fail in a row, once it has failed for a few cells."""
@@ -30,7 +30,7 @@ _REFUTING_SHARE: Final = 0.5
 _READ_AHEAD: Final = 12
 """Reading a module has a fixed cost, but the cells after a failure are read in vain."""
 
-type Method = Tactic | Refuter
+type Method = Tactic | CellRefuter
 
 
 class _Series(Struct):
@@ -114,7 +114,7 @@ class CellLoop:
                 method
                 for method in self._order
                 if self._is_postponed(method)
-                and (is_useful or isinstance(method, Refuter) or not method.price)
+                and (is_useful or isinstance(method, CellRefuter) or not method.price)
             ]
             if self.awaits_types or not resumed or not self._list_open(batch):
                 return
@@ -167,7 +167,7 @@ class CellLoop:
 
     def _describe(self, method: Method, key: CellKey) -> Hashable:
         """All that may make another attempt at the cell succeed."""
-        if isinstance(method, Refuter) or key.conjunct == WHOLE:
+        if isinstance(method, CellRefuter) or key.conjunct == WHOLE:
             return ()
         graph = self.table.graph
         if not method.reads_finished:
@@ -178,7 +178,7 @@ class CellLoop:
     def _take_turn(self, method: Method, keys: Sequence[CellKey], budget: float) -> None:
         """Go over the cells in batches, which share a text and the workers."""
         groups = _group(self.table, keys)
-        if isinstance(method, Refuter) and method.comes_first:
+        if isinstance(method, CellRefuter) and method.comes_first:
             groups = [list(keys)]
         elif isinstance(method, Tactic) and method.price:  # so that it can be postponed after each cell
             groups = [
@@ -199,7 +199,7 @@ class CellLoop:
             return
         resisting = [key for key in self.table.list_open() if key in self._lost]
         for method in self._order:
-            if isinstance(method, Refuter) and (pending := self._list_pending(method, resisting, budget)):
+            if isinstance(method, CellRefuter) and (pending := self._list_pending(method, resisting, budget)):
                 price = (method.price + self.types_price) * self._factor
                 if self._refuting + price <= _REFUTING_SHARE * self._failing:
                     column = max(pending, key=self._lost.__getitem__).column
@@ -209,7 +209,7 @@ class CellLoop:
 
     def _apply(self, method: Method, keys: Sequence[CellKey]) -> bool:
         """Try the method for the cells, and keep the accounts.  Returns whether it has failed for one."""
-        if isinstance(method, Refuter) and self.types_price:
+        if isinstance(method, CellRefuter) and self.types_price:
             self.awaits_types = True
             return False
         known = {key: self._describe(method, key) for key in keys}
@@ -251,7 +251,7 @@ class CellLoop:
         untried = [key for key in table.list_open() if key not in self._lost] if table.knows_premises else []
         return {key: table.complete_suggestion(key) for key in untried[:_READ_AHEAD]}
 
-    def _refute(self, refuter: Refuter, keys: Sequence[CellKey]) -> dict[CellKey, str]:
+    def _refute(self, refuter: CellRefuter, keys: Sequence[CellKey]) -> dict[CellKey, str]:
         """The new answer of each cell that has got one."""
         fixed = self.table.fixed
         assert fixed is not None
@@ -269,7 +269,7 @@ class CellLoop:
     def _note_result(self, method: Method, key: CellKey, result: str, seconds: float) -> None:
         if TRACE.write is not None:
             TRACE.record(self._name_cell(key), method.run.__name__, seconds, result)
-        if isinstance(method, Refuter):
+        if isinstance(method, CellRefuter):
             self._refuting += seconds
         if result != "failed":
             return

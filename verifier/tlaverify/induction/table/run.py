@@ -41,8 +41,16 @@ def check_candidate(
     KeyboardInterrupt if the input has not been read yet.
     """
     run = _Run(*read_candidate(question, prover, options, workspace), options)
-    types = run.filling.types
     run.filling.begin()
+    try:
+        return _choose_table(run)
+    except KeyboardInterrupt:  # between two tables
+        return summarise_table(run.filling, run.progress, TableFindings(interrupted=True))
+
+
+def _choose_table(run: _Run) -> InductionTable:
+    """The first table, unless its answer depends on the types that were added."""
+    types = run.filling.types
     table = run.conclude()
     may_differ = table.candidate.added_types and (_is_spoiled_by_types(table) or not _has_failed(table))
     if may_differ and types.shapes != types.narrow:

@@ -15,7 +15,7 @@ from tlaverify.induction.finite.constants import FixedConstants
 from tlaverify.induction.problem.additions import SWITCH
 from tlaverify.induction.problem.problem import list_guesses, name_switches
 from tlaverify.induction.question.record import digest_question, record_question
-from tlaverify.induction.table.certificate import Certificate, list_assumed, list_unused_assumptions
+from tlaverify.induction.table.certificate import TableCertificate, list_assumed, list_unused_assumptions
 from tlaverify.induction.table.filling import Filling
 from tlaverify.induction.table.progress import TableProgress
 from tlaverify.induction.table.reading import list_left_out, list_properties
@@ -45,7 +45,7 @@ class TableFindings(Struct):
     in_model     the result of exploring the TLC model; None if that has not been done.
     """
 
-    certificate: Certificate | None = None
+    certificate: TableCertificate | None = None
     violated: dict[str, ModelAnswer] = field(default_factory=dict)
     in_model: ModelOutcome | None = None
     interrupted: bool = False

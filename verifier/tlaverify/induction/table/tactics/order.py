@@ -34,7 +34,7 @@ class Tactic(_Method, frozen=True):
     reads_finished: bool = False
 
 
-class Refuter(_Method, frozen=True):
+class CellRefuter(_Method, frozen=True):
     """A search for counterexamples.  It is tried once for each cell.
 
     comes_first  whether it is only for a table that needs circuits before any proof.
@@ -44,8 +44,8 @@ class Refuter(_Method, frozen=True):
     comes_first: bool = False
 
 
-ORDER: Final[tuple[Tactic | Refuter, ...]] = (
-    Refuter(refuters.decide_suspects, comes_first=True, is_urgent=True),
+ORDER: Final[tuple[Tactic | CellRefuter, ...]] = (
+    CellRefuter(refuters.decide_suspects, comes_first=True, is_urgent=True),
     Tactic(columns.prove_column, for_columns=True, is_urgent=True),
     Tactic(columns.preserve_unaffected, for_columns=True, is_urgent=True),
     Tactic(premises.reuse_proof, is_urgent=True),
@@ -53,9 +53,9 @@ ORDER: Final[tuple[Tactic | Refuter, ...]] = (
     Tactic(premises.assume_near_conjuncts, is_urgent=True),
     Tactic(premises.assume_no_witnesses, is_urgent=True),
     Tactic(premises.assume_all_conjuncts, is_urgent=True),
-    Refuter(refuters.decide_tiny, is_urgent=True),
-    Refuter(refuters.decide_briefly, price=1, is_urgent=True),
-    Refuter(refuters.search_for_suspects, price=7),
+    CellRefuter(refuters.decide_tiny, is_urgent=True),
+    CellRefuter(refuters.decide_briefly, price=1, is_urgent=True),
+    CellRefuter(refuters.search_for_suspects, price=7),
     Tactic(citations.use_sorts, price=0.5),
     Tactic(rows.split_slow_row, price=0.5),
     Tactic(citations.repeat_operator_facts, price=0.5),
@@ -66,8 +66,8 @@ ORDER: Final[tuple[Tactic | Refuter, ...]] = (
     Tactic(citations.instantiate_from_models, price=7),
     Tactic(structured.derive_in_one_state, price=7, reads_finished=True),
     Tactic(structured.instantiate_at_constants, price=7),
-    Refuter(refuters.decide_patiently, price=7, is_urgent=True),
-    Refuter(refuters.search_smallest_scopes, price=7, is_urgent=True),
+    CellRefuter(refuters.decide_patiently, price=7, is_urgent=True),
+    CellRefuter(refuters.search_smallest_scopes, price=7, is_urgent=True),
     Tactic(citations.instantiate_longer, price=7),
     Tactic(structured.send_early, price=7),
     Tactic(structured.keep_quantifiers, price=7),
@@ -77,8 +77,8 @@ ORDER: Final[tuple[Tactic | Refuter, ...]] = (
     Tactic(citations.cite_other_facts),
     Tactic(citations.use_other_encodings, price=0.5),
     Tactic(structured.count_under_quantifiers, price=1),
-    Refuter(refuters.use_more_numbers, price=7),
-    Refuter(refuters.search_larger_scopes, price=7),
+    CellRefuter(refuters.use_more_numbers, price=7),
+    CellRefuter(refuters.search_larger_scopes, price=7),
     Tactic(citations.cite_triggered_facts, price=2),
     Tactic(structured.apply_counting_laws, price=2),
     Tactic(citations.try_harder, price=2),
