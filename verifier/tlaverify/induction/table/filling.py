@@ -142,9 +142,9 @@ class Filling(Struct, dict=True, kw_only=True):
         """As in ``CellLoop``.  With ``fail_fast``, it ends at the first counterexample."""
         self._run(lambda: self.loop.decide(budget))
 
-    def find_open_cell(self, budget: float) -> None:
+    def find_open_cell(self, budget: float, patience: float) -> None:
         """As in ``CellLoop``."""
-        self._run(lambda: self.loop.find_open_cell(budget))
+        self._run(lambda: self.loop.find_open_cell(budget, patience))
 
     def _run(self, work: Callable[[], object]) -> None:
         self.cells.theorems.require_no_assumption()

@@ -9,7 +9,7 @@ It follows ``tactics/order.py``, with three rules.
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
-from itertools import chain
+from itertools import chain, takewhile
 from math import inf
 from typing import Final
 
@@ -62,6 +62,7 @@ class CellLoop:
         """The nominal seconds of the failed proofs of each cell that has had one."""
         self._failing = 0.0
         self._refuting = 0.0
+        self._most_failing = inf
 
     def add_rows(self, table: OpenTable) -> None:
         """Go on with a table that has other added rows.  The proofs that rest on none of these stay."""
@@ -85,10 +86,15 @@ class CellLoop:
         budget  the highest price of a tactic, in nominal seconds.  A cell that has lost twice as much in
                 failed proofs gets only those without a price.
         """
+        self._most_failing = inf
         self._decide((), budget)
 
-    def find_open_cell(self, budget: float) -> CellKey | None:
-        """Like ``decide``, for a guess: stop at the first cell that is false or stays open, and return it."""
+    def find_open_cell(self, budget: float, patience: float = inf) -> CellKey | None:
+        """Like ``decide``, for a guess: stop at the first cell that is false or stays open, and return it.
+
+        patience  the nominal seconds that all failed proofs together may take.
+        """
+        self._most_failing = self._failing + patience * self._factor
         streak = 0
         while groups := _group(self.table, self.table.list_open()):
             # A guess that fails usually fails early, so the batches grow with the successes.
@@ -144,6 +150,8 @@ class CellLoop:
 
     def _may_run(self, method: Method, budget: float) -> bool:
         table = self.table
+        if self._failing > self._most_failing:
+            return False
         if method.price > budget or self._is_postponed(method) or (table.refuted and not method.is_urgent):
             return False
         if isinstance(method, Tactic):
@@ -238,7 +246,11 @@ class CellLoop:
         table = self.table
         graph = table.graph
         before = {key: graph.plans[key] for key in keys if key in graph.proved}
-        work = table.trials.try_plans({key: tactic.run(table, key) for key in keys}, self._list_upcoming)
+        deadline = get_seconds_spent() + self._most_failing - self._failing
+        plans = {
+            key: takewhile(lambda _: get_seconds_spent() <= deadline, tactic.run(table, key)) for key in keys
+        }
+        work = table.trials.try_plans(plans, self._list_upcoming)
         results = {key: "split" for key in keys if key.column == NEXT and key not in graph.plans}
         for key in work:
             results[key] = (

@@ -1,6 +1,7 @@
 """The invariants may be inductive as they stand.  The table of ``verify inductive`` finds that out."""
 
 from collections.abc import Collection, Sequence
+from math import inf
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
@@ -18,6 +19,8 @@ from tlaverify.search.invariance.stages.state import InferenceRun
 
 _SECONDS: Final = 1.0
 """Each dropped goal costs a new table.  After so many nominal seconds, the searches are the quicker way."""
+_PATIENCE: Final = 1.5
+"""All searches wait for a quick table, so its failed proofs may take only so many nominal seconds."""
 
 
 def propose_inductive_goals(run: InferenceRun) -> Proposals[None]:
@@ -89,7 +92,7 @@ def _fill_table(run: InferenceRun, formulas: Sequence[Term], budget: float) -> F
         needs_proofs=True,
     )
     filling.begin()
-    filling.find_open_cell(Cost.WRITTEN)
+    filling.find_open_cell(Cost.WRITTEN, _PATIENCE if budget == Cost.WRITTEN else inf)
     if budget > Cost.WRITTEN and not filling.cells.fixed.refuted:
         filling.decide(budget)
     added = filling.cells.candidate.added
