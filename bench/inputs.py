@@ -4,13 +4,15 @@ import csv
 import json
 import shlex
 import shutil
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.program import is_constant_statement
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.source import read_source
@@ -74,13 +76,19 @@ def list_inputs(command: str, names: Sequence[str] = ()) -> list[Input]:
     return [row for row in rows if not names or row.name in names or row.group in names]
 
 
-def remove_theorems(module: Path) -> None:
+def list_data_lemmas(module: Path) -> set[str]:
+    """The names of the theorems that mention no variable, not even through a definition."""
+    main = load_module(module).main
+    return {unit.id for unit in main.theorems if is_constant_statement(unit.statement, main.scope)}
+
+
+def remove_theorems(module: Path, kept: Container[str | None] = ()) -> None:
     """Keep the numbers of all other lines.  A module that cannot be parsed stays as it is."""
     with suppress(DiagnosticError):
         source = read_source(module)
         lines = source.text.split("\n")
         for unit in parse_module(source).units:
-            if isinstance(unit, ast.Theorem | ast.UseHide):
+            if isinstance(unit, ast.UseHide) or (isinstance(unit, ast.Theorem) and unit.name not in kept):
                 first = unit.span.line - 1
                 last = unit.span.end_line - 1
                 rest = lines[first][: unit.span.column - 1] + lines[last][unit.span.end_column - 1 :]

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
 
-from inputs import Input, remove_theorems
+from inputs import Input, list_data_lemmas, remove_theorems
 from processes import Cost, cost_of
 
 VERIFY: Final = str(Path(sys.executable).with_name("verify"))
@@ -77,7 +77,7 @@ def measure(program: Sequence[str], command: str, row: Input, checkouts: Path, l
         # A configuration for infer may be in any folder of its repository.
         module = row.locate(checkouts) if command == "infer" else row.copy(checkouts, Path(scratch))
         if command == "inductive" and row.group != "by-hand":
-            remove_theorems(module)
+            remove_theorems(module, list_data_lemmas(module) if row.group == "industrial" else ())
         flags = ["--json", "--jobs", "1", "--no-cache", *(["--only", "proofs"] if command == "check" else [])]
         cost = cost_of([*program, command, module.name, *row.arguments, *flags], module.parent, limit)
     try:

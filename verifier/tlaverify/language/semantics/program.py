@@ -241,16 +241,16 @@ def _constant(entry: Entry, scope: Scope) -> bool:
         return entry.definition.symbol.level is Level.CONSTANT
     if isinstance(entry, InstanceEntry):
         return all(_constant(e, scope) for e in entry.members.values())
-    return not isinstance(entry, FactEntry) or _constant_statement(entry.statement, scope)
+    return not isinstance(entry, FactEntry) or is_constant_statement(entry.statement, scope)
 
 
-def _constant_statement(statement: Term | Sequent | New, scope: Scope) -> bool:
+def is_constant_statement(statement: Term | Sequent | New, scope: Scope) -> bool:
     if isinstance(statement, Term):
         return level_of(statement, scope.definitions) is Level.CONSTANT
     if isinstance(statement, New):
-        has_constant_domain = statement.domain is None or _constant_statement(statement.domain, scope)
+        has_constant_domain = statement.domain is None or is_constant_statement(statement.domain, scope)
         return statement.symbol.level is Level.CONSTANT and has_constant_domain
-    return all(_constant_statement(part, scope) for part in (*statement.context, statement.goal))
+    return all(is_constant_statement(part, scope) for part in (*statement.context, statement.goal))
 
 
 class Program(Struct, frozen=True, eq=False):
