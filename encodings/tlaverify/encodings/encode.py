@@ -8,6 +8,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.encodings import smt
+from tlaverify.encodings.applications import Pairs, has_lemmas
 from tlaverify.encodings.confine import FormOptions
 from tlaverify.encodings.encoder import Encoder, Unencodable
 from tlaverify.encodings.instantiation import GroundInstance, GroundProblem
@@ -80,6 +81,10 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "typed-twins": _Strategy(FormOptions(marks=True, twins=True), _CLOSED),
     "typed-marks": _Strategy(FormOptions(marks=True), _CLOSED),
     "untyped-marks": _Strategy(FormOptions(typed=False, marks=True), _CLOSED),
+    "typed-applied": _Strategy(FormOptions(marks=True), Splitting(sliced=True, applied=Pairs.TWINS)),
+    "typed-paired": _Strategy(
+        FormOptions(marks=True), Splitting(by_conjunct=True, sliced=True, applied=Pairs.CLOSED)
+    ),
     "sorted": _Strategy(_DERIVED, Splitting(closed=True, types_first=True), write=_write_sorted),
     "typed-built": _Strategy(_DERIVED, Splitting(by_conjunct=True, built=True, types_first=True)),
 }
@@ -246,6 +251,8 @@ class _Work:
         given = self.prepared
         if isinstance(given, OutOfWork):
             raise given
+        if how.applied and not has_lemmas(given.hypotheses):
+            raise Unencodable("it cites no lemma about an operator")
         key = how, unfolds and bool(given.recursive)
         if key not in self._splits:
             with at_most(MAX_STEPS, "match the facts with the goal; cite fewer facts"):

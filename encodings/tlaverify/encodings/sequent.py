@@ -10,6 +10,7 @@ from functools import partial
 
 from msgspec import Struct
 
+from tlaverify.encodings.applications import Pairs, apply_lemmas
 from tlaverify.encodings.built import instantiate_lemmas, list_built_instances, quantifies_over_space
 from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.cases import count_actions, hypothesis_to_split
@@ -89,6 +90,7 @@ class Splitting(Struct, frozen=True):
     built        add instances for sets and functions that no term names (see ``built``).
     types_first  begin with the types, so that they simplify all other hypotheses.
     laws         add the laws of sums, selections and bags.  Without types, they can take megabytes.
+    applied      replace the lemmas about folded operators by instances (see ``applications``).
     """
 
     by_conjunct: bool = False
@@ -100,6 +102,7 @@ class Splitting(Struct, frozen=True):
     built: bool = False
     types_first: bool = False
     laws: bool = True
+    applied: Pairs | None = None
 
 
 def split(
@@ -140,6 +143,8 @@ def split(
         for s2, g in _goals(s, left) if how.by_conjunct else [(s, left)]:
             lemmas = Lemmas(notation)
             _add_recursion(s2, g, recursive, lemmas, unfolds=unfolds, has_laws=how.laws)
+            if how.applied:
+                apply_lemmas(s2, g, how.applied)
             if how.instances:
                 last = _elaborate(s2, g, how, lemmas)
             else:

@@ -12,6 +12,8 @@ from tlaverify.encodings.types import ANY, AnyT, SetT, TupT, Type, combine, flat
 from tlaverify.encodings.values import BoolVal, SetVal, TupVal, UVal, Value
 from tlaverify.kernel.term import Apply, Bind, Term, is_builtin_of
 
+type _Over = Callable[[bool, Callable[[Value], Expr]], Expr]
+
 _SET_CONSTRUCTORS: Final = frozenset(
     ("{}", "..", "\\X", "RECSET", "[->]", "SUBSET", "UNION", "\\cup", "\\cap", "\\")
 )
@@ -39,9 +41,24 @@ def _union(enc: Encoder, a: Value, b: Value) -> Value:
     )
 
 
-def _listed(a: Value, b: Value) -> bool:
-    """Whether to quantify over the two sets separately, which is better if one of them lists its elements."""
-    return any(isinstance(s, SetVal) and s.over is not None for s in (a, b))
+def _listed(*sets: Value) -> bool:
+    """Whether one of the sets lists its elements.  A quantifier should then follow its structure."""
+    return any(isinstance(s, SetVal) and s.over is not None for s in sets)
+
+
+def _over_part(enc: Encoder, hint: str, base: Value, condition: Callable[[Value], Expr]) -> _Over | None:
+    """The ``over`` of the elements of ``base`` that satisfy the condition; None unless it lists them."""
+
+    def over(universal: bool, body: Callable[[Value], Expr]) -> Expr:
+        def one(x: Value) -> Expr:
+            guard = condition(x)
+            with enc.assuming(guard):
+                inner = body(x)
+            return smt.implies(guard, inner) if universal else smt.conj((guard, inner))
+
+        return enc.each(universal, hint, base, one)
+
+    return over if _listed(base) else None
 
 
 def _intersection(enc: Encoder, a: Value, b: Value) -> Value:
@@ -53,6 +70,7 @@ def _intersection(enc: Encoder, a: Value, b: Value) -> Value:
     return SetVal(
         member,
         lambda: _narrower(enc.types(a), enc.types(b)),
+        _over_part(enc, "x", a, lambda x: enc.member(x, b)),
         name=lambda: enc.set_u(lambda x: smt.conj((enc.in_u(x, enc.to_u(a)), enc.in_u(x, enc.to_u(b))))),
     )
 
@@ -66,6 +84,7 @@ def _difference(enc: Encoder, a: Value, b: Value) -> Value:
     return SetVal(
         member,
         lambda: enc.types(a),
+        _over_part(enc, "x", a, lambda x: smt.not_(enc.member(x, b))),
         name=lambda: enc.set_u(
             lambda x: smt.conj((enc.in_u(x, enc.to_u(a)), smt.not_(enc.in_u(x, enc.to_u(b)))))
         ),
@@ -146,15 +165,6 @@ def _filter(enc: Encoder, t: Bind, env: Env) -> Value:
                     out.append(s)
         return tuple(out)
 
-    def over(universal: bool, body: Callable[[Value], Expr]) -> Expr:
-        def one(x: Value) -> Expr:
-            guard = enc.formula(t.body, {**env, bound.symbol: x})
-            with enc.assuming(guard):
-                inner = body(x)
-            return smt.implies(guard, inner) if universal else smt.conj((guard, inner))
-
-        return enc.each(universal, bound.symbol.name, base, one)
-
     def name() -> Expr:
         whole = enc.to_u(base)
 
@@ -165,8 +175,8 @@ def _filter(enc: Encoder, t: Bind, env: Env) -> Value:
 
         return enc.set_u(chosen)
 
-    listed = isinstance(base, SetVal) and base.over is not None
-    return SetVal(member, types, over if listed else None, name)
+    over = _over_part(enc, bound.symbol.name, base, lambda x: enc.formula(t.body, {**env, bound.symbol: x}))
+    return SetVal(member, types, over, name)
 
 
 def _map(enc: Encoder, t: Bind, env: Env) -> Value:

@@ -1,9 +1,10 @@
 """Tactics that choose the conjuncts which a cell assumes: few at first, because such a query ends quickly."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
+from itertools import product
 from typing import Final
 
-from tlaverify.induction.engine.effort import Effort
+from tlaverify.induction.engine.effort import FIRST_PASSES, Effort
 from tlaverify.induction.graph.attempts import BUILT, FROM_MODELS, add_assumptions
 from tlaverify.induction.graph.cells import CellKey, CellPlan
 from tlaverify.induction.problem.formulas import uses_operator
@@ -14,6 +15,8 @@ TWINS: Final = Effort("", 0.6, ("typed-twins",))
 _UNTYPED_MARKS: Final = Effort("", 0.6, ("untyped-marks",))
 _MARKS: Final = Effort("", 0.95, ("typed-marks",))
 SORTED: Final = Effort("", 0.95, ("sorted",))
+_APPLIED: Final = Effort("", 0.95, ("typed-applied",))
+_PAIRED: Final = Effort("", 0.95, ("typed-paired",))
 _BUILT: Final = replace(BUILT, factor=0.95)
 LONG_SEARCH: Final = replace(FROM_MODELS, factor=0.95)
 """Each effort is below the budget of its pass, so that ``verify check`` succeeds, too."""
@@ -62,6 +65,28 @@ def assume_all_conjuncts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
         efforts.append(_BUILT)
     for effort in efforts:
         yield make_plain_plan(table, key, table.graph.rows, effort)
+
+
+def apply_data_lemmas(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """The user's lemmas about operators take the place of their definitions."""
+    yield from _fold_operators(table, key, table.graph.rows, [_APPLIED])
+
+
+def vary_data_lemmas(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """With fewer conjuncts, the solver can afford more instances of those lemmas."""
+    for names in ((), table.graph.plans[key].premises, table.graph.rows):
+        yield from _fold_operators(table, key, names, [_APPLIED, _PAIRED, FIRST_PASSES])
+
+
+def _fold_operators(
+    table: OpenTable, key: CellKey, names: Collection[str], efforts: Sequence[Effort]
+) -> Iterator[CellPlan]:
+    if table.theorems is None:
+        return
+    for only_hard, effort in product((True, False), efforts):
+        plan = make_plain_plan(table, key, names, effort)
+        if folded := table.theorems.fold_operators(key, plan, only_hard=only_hard):
+            yield folded
 
 
 def cite_theorems(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:

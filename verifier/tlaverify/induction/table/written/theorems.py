@@ -20,12 +20,13 @@ from tlaverify.explain.counterexample.finite_search import as_formula
 from tlaverify.induction.engine.effort import ALL_PASSES
 from tlaverify.induction.graph.attempts import MOST_PASSES
 from tlaverify.induction.graph.builder import CellBuilder
-from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, deduplicate
+from tlaverify.induction.graph.cells import AND, INIT, CellKey, CellPlan, by, deduplicate
 from tlaverify.induction.graph.trials import CellTrials, list_obligations
 from tlaverify.induction.graph.writer import write_fact
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.conjuncts import split_candidate
 from tlaverify.induction.table.fixed_cells import FixedCells
+from tlaverify.induction.table.written.data_lemmas import choose_folding
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
@@ -98,6 +99,28 @@ class UserTheorems:
                 yield CellPlan(
                     deduplicate((*theorem.rows, key.conjunct)), draft=ByProof((theorem.name,), definitions)
                 )
+
+    def fold_operators(self, key: CellKey, plan: CellPlan, *, only_hard: bool) -> CellPlan | None:
+        """The plan with the proved lemmas about its operators, if there are any.  See ``choose_folding``."""
+        terms = self._builder.list_terms(key, plan)
+        while True:  # without an unproved lemma, an operator is expanded and may show others
+            usable = (t for t in self._theorems if t.level is Level.CONSTANT and t.name not in self.unproved)
+            lemmas = {theorem.name: theorem.rest for theorem in usable}
+            folding = choose_folding(terms, lemmas, self._system.own, only_hard=only_hard) if lemmas else None
+            if folding is None or not folding.lemmas:
+                return None
+            self.audit(folding.lemmas)
+            if self.unproved.keys().isdisjoint(folding.lemmas):
+                break
+        plan = replace(plan, facts=(), expanded=True)
+        plain = self._builder.build_cell(key, plan).citations
+        scope = self._builder.scope
+        hidden = scope.name_symbols(
+            symbols_in(conjunction(terms), self._system.own).keys() - {*folding.expanded}
+        )
+        names = (*plain.definitions, *scope.name_definitions(folding.expanded))
+        proof = by(*plain.facts, *folding.lemmas, unfold=(name for name in names if name not in hidden))
+        return replace(plan, draft=proof)
 
     def list_plans(self, key: CellKey) -> Iterator[CellPlan]:
         """Plans that add theorems to the cell's own plan."""
