@@ -44,6 +44,7 @@ class CellPlan:
     quorums      whether it cites the theorems about quorums, instead of expanding their definitions.
     draft        a proof that replaces the citations.
     units        all that the draft rests on, if that is known.  Another graph can then use the plan, too.
+    needs_no_units  whether the draft cites only the user's theorems and what each graph has.
     effort       None if the plan is only a suggestion, which the prover completes.
     """
 
@@ -57,11 +58,12 @@ class CellPlan:
     draft: Draft | None = None
     effort: Effort | None = None
     units: AuxiliaryUnits = field(default=(), compare=False)
+    needs_no_units: bool = False
 
     @property
     def is_portable(self) -> bool:
         """False if it may cite what only the module of its own graph has."""
-        return self.draft is None or bool(self.units)
+        return self.draft is None or self.needs_no_units or bool(self.units)
 
 
 class CellFailure(Struct, frozen=True):

@@ -206,6 +206,9 @@ class CellLoop:
         if self.table.fixed is None:
             return
         resisting = [key for key in self.table.list_open() if key in self._lost]
+        # With types, all open cells begin again.  Those that have been proved meanwhile are no reason for that.
+        if self.types_price * self._factor > _REFUTING_SHARE * sum(map(self._lost.__getitem__, resisting)):
+            return
         for method in self._order:
             if isinstance(method, CellRefuter) and (pending := self._list_pending(method, resisting, budget)):
                 price = (method.price + self.types_price) * self._factor

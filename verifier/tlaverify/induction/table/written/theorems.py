@@ -4,9 +4,10 @@ A theorem ``Inv /\ P => Q`` about one state has *rows*, the conjuncts of the tab
 *rest* ``P => Q``.  A cell assumes the rows by their names, and expands only the rest.
 """
 
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence, Set
 from contextlib import suppress
 from functools import cached_property
+from itertools import batched
 from typing import Final
 
 from msgspec import Struct
@@ -26,7 +27,7 @@ from tlaverify.induction.graph.writer import write_fact
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.conjuncts import split_candidate
 from tlaverify.induction.table.fixed_cells import FixedCells
-from tlaverify.induction.table.written.data_lemmas import choose_folding
+from tlaverify.induction.table.written.data_lemmas import Folding, choose_folding
 from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
@@ -42,8 +43,8 @@ from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.obligations.formula import implication
 
-_MAX_THEOREMS: Final = 8
-"""Each one is proved again, and makes the queries larger.  Those nearest to the cell's words come first."""
+_BATCH: Final = 8
+"""Each theorem is proved again, and makes the queries larger.  So a cell gets only so many more at a time."""
 
 
 class _Theorem(Struct, frozen=True):
@@ -103,35 +104,51 @@ class UserTheorems:
     def fold_operators(self, key: CellKey, plan: CellPlan, *, only_hard: bool) -> CellPlan | None:
         """The plan with the proved lemmas about its operators, if there are any.  See ``choose_folding``."""
         terms = self._builder.list_terms(key, plan)
-        while True:  # without an unproved lemma, an operator is expanded and may show others
-            usable = (t for t in self._theorems if t.level is Level.CONSTANT and t.name not in self.unproved)
-            lemmas = {theorem.name: theorem.rest for theorem in usable}
-            folding = choose_folding(terms, lemmas, self._system.own, only_hard=only_hard) if lemmas else None
-            if folding is None or not folding.lemmas:
-                return None
-            self.audit(folding.lemmas)
-            if self.unproved.keys().isdisjoint(folding.lemmas):
-                break
+        if (folding := self._choose_folding(terms, only_hard=only_hard)) is None:
+            return None
         plan = replace(plan, facts=(), expanded=True)
         plain = self._builder.build_cell(key, plan).citations
         scope = self._builder.scope
-        hidden = scope.name_symbols(
-            symbols_in(conjunction(terms), self._system.own).keys() - {*folding.expanded}
-        )
+        hidden = scope.name_symbols(self._list_words(terms).difference(folding.expanded))
         names = (*plain.definitions, *scope.name_definitions(folding.expanded))
         proof = by(*plain.facts, *folding.lemmas, unfold=(name for name in names if name not in hidden))
-        return replace(plan, draft=proof)
+        return replace(plan, draft=proof, needs_no_units=True)
+
+    def _choose_folding(self, terms: Sequence[Term], *, only_hard: bool) -> Folding | None:
+        """Without an unproved lemma, its operator is expanded, and may show the operators of other lemmas."""
+        constant = [theorem for theorem in self._theorems if theorem.level is Level.CONSTANT]
+        while lemmas := {t.name: t.rest for t in constant if t.name not in self.unproved}:
+            folding = choose_folding(terms, lemmas, self._system.own, only_hard=only_hard)
+            self.audit(folding.lemmas)
+            if self.unproved.keys().isdisjoint(folding.lemmas):
+                return folding if folding.lemmas else None
+        return None
 
     def list_plans(self, key: CellKey) -> Iterator[CellPlan]:
-        """Plans that add theorems to the cell's own plan."""
-        plan, finished = self._graph.plans[key], self._graph.list_finished(key)
-        words = self._list_words(self._builder.list_terms(key, plan))
-        shared = {
-            t: len(words & self._list_words([t.rest]))
-            for t in self._theorems
-            if t.level <= Level.STATE or not t.goals
-        }
-        near = self._keep_proved(sorted(filter(shared.get, shared), key=lambda t: -shared[t])[:_MAX_THEOREMS])
+        """Plans that add theorems to the cell's own plan.  Those nearest to the cell's words come first."""
+        words = self._list_words(self._builder.list_terms(key, self._graph.plans[key]))
+        ranked = [t for t in self._theorems if self._may_apply(t, words)]
+        ranked.sort(key=lambda t: -len(words & self._list_words([t.rest])))
+        near: list[_Theorem] = []
+        for batch in batched(ranked, _BATCH, strict=False):
+            if proved := self._keep_proved(batch):
+                near += proved
+                yield from self._list_plans_with(key, near)
+
+    def _may_apply(self, theorem: _Theorem, words: Set[Symbol]) -> bool:
+        """False for a theorem about other actions or other operators, even if it shares a variable or a set."""
+        used = self._list_words([theorem.rest])
+        if theorem.level is Level.CONSTANT:
+            subjects = {symbol for symbol in used if symbol.arity and symbol in self._system.own}
+        else:
+            subjects = {symbol for symbol in symbols_in(theorem.rest) if symbol.level is Level.ACTION}
+            subjects &= self._system.own.keys()
+        is_about_rows = theorem.level > Level.STATE and bool(theorem.goals)
+        return not is_about_rows and not words.isdisjoint(subjects or used)
+
+    def _list_plans_with(self, key: CellKey, near: Sequence[_Theorem]) -> Iterator[CellPlan]:
+        plan = self._graph.plans[key]
+        finished = self._graph.list_finished(key)
         of_state = [t for t in near if t.level is Level.STATE and key.column != INIT]
         in_next = [t for t in of_state if set(t.rows) <= set(finished)]
         others = [t for t in near if t.level is not Level.STATE]
@@ -142,9 +159,8 @@ class UserTheorems:
                 few = replace(plan, premises=tuple(premises), primed=tuple(primed))
                 yield replace(self._cite(key, few, now, after), effort=ALL_PASSES)
                 yield self._cite(key, few, [*now, *others], after)
-        if near:
-            yield self._cite(key, plan, others, [])
-            yield self._cite(key, plan, [*of_state, *others], in_next)
+        yield self._cite(key, plan, others, [])
+        yield self._cite(key, plan, [*of_state, *others], in_next)
         for theorem in near:
             yield self._cite(key, plan, [theorem], [theorem] if theorem in in_next else [])
 
