@@ -5,14 +5,15 @@ from functools import partial, reduce
 from typing import Final
 
 from tlaverify.kernel.binders import open_bind
-from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.mentions import reached_subterms, symbols_in, variables_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definitions
-from tlaverify.kernel.shapes import is_universal
-from tlaverify.kernel.term import Bind, Bound, Kind, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.shapes import is_choose, is_universal
+from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Symbol, Term, builtin, is_builtin
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 NUMBERS: Final = ("Nat", "Int")
+_HARD_OPERATORS: Final = frozenset({"Cardinality", "BagCardinality", "SelectSeq", "SortSeq"})
 
 
 def is_constant(term: Term, definitions: Definitions) -> bool:
@@ -71,3 +72,12 @@ def _split_sides(clause: Term) -> tuple[list[Term], list[Term]]:
         given, shown = _split_sides(clause.args[1])
         return [*conjuncts(clause.args[0]), *given], shown
     return [], [*clause.args] if is_builtin(clause, "\\/") else [clause]
+
+
+def is_hard_operator(operator: Symbol, own: Definitions) -> bool:
+    """Whether it is defined by a CHOOSE, a count, a selection or a recursion.  Solvers follow those badly."""
+    for term in reached_subterms([own[operator].body], own):
+        symbol = term.op if isinstance(term, Apply) else operator
+        if is_choose(term) or symbol.name in _HARD_OPERATORS or (symbol in own and own[symbol].recursive):
+            return True
+    return False

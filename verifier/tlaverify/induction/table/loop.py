@@ -3,7 +3,7 @@
 It follows ``tactics/order.py``, with three rules.
 
 - Each tactic goes over all open cells before the next one starts.
-- A tactic that keeps failing in this table is postponed until the others are done.
+- A tactic that keeps failing in this table is postponed until the others are done or prove those cells.
 - Refuters do not wait for their place in the list: they get a share of the work that failed proofs have cost.
 """
 
@@ -12,8 +12,6 @@ from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from itertools import chain, takewhile
 from math import inf
 from typing import Final
-
-from msgspec import Struct
 
 from tlaverify.induction.engine.trace import TRACE
 from tlaverify.induction.engine.turns import get_seconds_spent
@@ -33,13 +31,6 @@ _READ_AHEAD: Final = 12
 type Method = Tactic | CellRefuter
 
 
-class _Series(Struct):
-    """The failures of a method since its last success."""
-
-    cells: int = 0
-    seconds: float = 0.0
-
-
 class CellLoop:
     """Each call goes on where the last one has ended, and repeats nothing.
 
@@ -57,7 +48,8 @@ class CellLoop:
         self._factor: Final = max(1.0, table.prover.trials.prover.options.budget)
         self._tried: Final[dict[tuple[Method, CellKey], Hashable]] = {}
         """What was known about a cell when a method was last tried for it."""
-        self._series: Final[defaultdict[Method, _Series]] = defaultdict(_Series)
+        self._series: Final[defaultdict[Method, list[tuple[CellKey, float]]]] = defaultdict(list)
+        """The failures of a method since its last success, with their nominal seconds."""
         self._lost: Final[dict[CellKey, float]] = {}
         """The nominal seconds of the failed proofs of each cell that has had one."""
         self._failing = 0.0
@@ -161,8 +153,15 @@ class CellLoop:
         return not method.comes_first or bool(table.suspects) or table.fixed.decider.is_decisive
 
     def _is_postponed(self, method: Method) -> bool:
-        series = self._series.get(method)
-        return bool(series and series.cells >= MAX_OPEN_STEPS and series.seconds > _PATIENCE * self._factor)
+        """Once others have proved the cells at which it failed, the rest may be of another kind."""
+        cells = 0
+        seconds = 0.0
+        for key, lost in self._series.get(method, ()):
+            own = list(self._list_cells(key))
+            if not all(map(self.table.graph.find_proved_plan, own)):
+                cells += len(own)
+                seconds += lost
+        return cells >= MAX_OPEN_STEPS and seconds > _PATIENCE * self._factor
 
     def _list_columns(self, keys: Sequence[CellKey]) -> list[CellKey]:
         """The columns of these cells for which all rows are asked."""
@@ -206,7 +205,7 @@ class CellLoop:
         if self.table.fixed is None:
             return
         resisting = [key for key in self.table.list_open() if key in self._lost]
-        # With types, all open cells begin again.  Those that have been proved meanwhile are no reason for that.
+        # With types, all open cells begin again.  The cells that are proved by now are no reason for that.
         if self.types_price * self._factor > _REFUTING_SHARE * sum(map(self._lost.__getitem__, resisting)):
             return
         for method in self._order:
@@ -288,10 +287,9 @@ class CellLoop:
             self._refuting += seconds
         if result != "failed":
             return
-        cells = list(self._list_cells(key))
-        self._series[method].cells += len(cells)
-        self._series[method].seconds += seconds
+        self._series[method].append((key, seconds))
         if isinstance(method, Tactic):
+            cells = list(self._list_cells(key))
             self._failing += seconds
             for cell in cells:
                 self._lost[cell] = self._lost.get(cell, 0.0) + seconds / len(cells)

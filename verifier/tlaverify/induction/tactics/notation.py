@@ -227,13 +227,13 @@ class Notation:
 
         minimise([leaf], check, _MAX_TRIALS)
 
-    def cite_lemma(self, plan: CellPlan, lemma: str) -> CellPlan:
-        """The plan that cites only the lemma.  It has the assumptions and units on which that rests."""
+    def cite_lemma(self, plan: CellPlan, *lemmas: str) -> CellPlan:
+        """The plan that cites only the lemmas.  It has the assumptions and units on which they rest."""
         outline = self.builder.outline
-        used = {unit.identifier for unit in write_fact(self.builder.graph, outline, lemma).units}
+        used = {unit.identifier for unit in write_fact(self.builder.graph, outline, *lemmas).units}
         assumptions = frozenset(formula for formula, name in self._scope.optional.items() if name in used)
         return replace(
-            plan, assumptions=assumptions, draft=ByProof((lemma,)), units=outline.list_with_libraries(used)
+            plan, assumptions=assumptions, draft=ByProof(lemmas), units=outline.list_with_libraries(used)
         )
 
     def is_proved(self, lemma: str) -> bool:

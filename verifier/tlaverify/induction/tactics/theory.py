@@ -16,6 +16,7 @@ from tlaverify.induction.tactics.notation import Notation
 from tlaverify.induction.tactics.sets import SetNames
 from tlaverify.induction.tactics.supersets import Supersets
 from tlaverify.induction.tactics.variants import add_variant_lemmas, list_variant_symbols
+from tlaverify.induction.tactics.views import Views
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Level, Symbol, Term, is_builtin
 from tlaverify.models.evaluate.evaluate import evaluate
@@ -35,6 +36,7 @@ class Theory:
         self.names: Final = SetNames(self.notation)
         self.supersets: Final = Supersets(self.notation, self.names)
         self.forms: Final = Forms(self.notation, self.names)
+        self.views: Final = Views(self.notation)
         self.citations: Final[dict[Symbol, ByProof]] = {}
 
     @property

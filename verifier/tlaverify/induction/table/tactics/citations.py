@@ -23,6 +23,7 @@ from tlaverify.induction.table.tactics.premises import LONG_SEARCH, is_cut_short
 from tlaverify.induction.table.tactics.rows import is_slow_row
 from tlaverify.kernel.structs import replace
 
+_WITH_LAWS: Final = Effort("first", 1.0, ("typed-sizes",))
 _WITH_SORTS: Final = Effort("", 0.2, ("sorted",))
 
 
@@ -42,6 +43,8 @@ def assume_core(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     # The theorems about operators take seconds to guess and to prove.
     plain = replace(core.plan, facts=())
     yield replace(plain, effort=FIRST_PASSES) if core.needs_instances else plain
+    if not (core.needs_instances or is_cut_short(table, key, plain)):  # the solver may lack a law
+        yield replace(plain, effort=_WITH_LAWS)
     if (with_quorums := core.with_quorums()).cites_quorums:
         yield with_quorums.plan
 

@@ -62,6 +62,7 @@ ORDER: Final[tuple[Tactic | CellRefuter, ...]] = (
     Tactic(citations.repeat_operator_facts, price=0.5),
     Tactic(citations.assume_core, is_urgent=True),
     Tactic(rows.split_row, price=0.5),
+    Tactic(structured.keep_views, price=2),
     Tactic(premises.vary_data_lemmas, price=2),
     Tactic(structured.prove_by_stability, price=7),
     Tactic(premises.cite_theorems, price=7, reads_finished=True),

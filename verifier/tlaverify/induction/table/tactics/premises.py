@@ -13,7 +13,7 @@ from tlaverify.kernel.structs import replace
 
 TWINS: Final = Effort("", 0.6, ("typed-twins",))
 _UNTYPED_MARKS: Final = Effort("", 0.6, ("untyped-marks",))
-_MARKS: Final = Effort("", 0.95, ("typed-marks",))
+MARKS: Final = Effort("", 0.95, ("typed-marks",))
 SORTED: Final = Effort("", 0.95, ("sorted",))
 _APPLIED: Final = Effort("", 0.95, ("typed-applied",))
 _PAIRED: Final = Effort("", 0.95, ("typed-paired",))
@@ -58,7 +58,7 @@ def assume_all_conjuncts(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     """That takes less time than the circuits that select premises."""
     if not _suits_many_premises(table, key):
         return
-    efforts = [_MARKS]
+    efforts = [MARKS]
     if table.builder.is_relational:
         efforts.append(SORTED)
     if uses_operator(table.graph.rows[key.conjunct].formula, table.graph.system.own, {"SUBSET", "[->]"}):

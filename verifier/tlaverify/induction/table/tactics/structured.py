@@ -10,6 +10,7 @@ from tlaverify.induction.graph.attempts import LONGER, add_assumptions
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.tactics.core import CorePlan, read_core
+from tlaverify.induction.table.tactics.premises import MARKS, make_plain_plan
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import is_builtin
 from tlaverify.models.systems.unfold import unfold_head
@@ -28,6 +29,17 @@ def prove_by_stability(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
         with table.structured.open_theory(table.builder) as theory:
             plans = list(recursion.prove_by_stability(theory.notation, key, _choose_premises(table, key)))
         yield from plans
+
+
+def keep_views(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """An action may replace a record, and keep the set that the invariant counts.  That is shown once."""
+    if table.knows_premises or not INIT < key.column < table.graph.stuttering_column:
+        return
+    with table.structured.open_theory(table.builder) as theory:
+        plan = theory.views.cite_kept_views(key, make_plain_plan(table, key, table.graph.rows, MARKS))
+    if plan:
+        yield plan
+        yield replace(plan, effort=LONGER)
 
 
 def derive_in_one_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:

@@ -5,17 +5,14 @@ from a CHOOSE, a count or a recursion.
 """
 
 from collections.abc import Container, Mapping, Sequence
-from typing import Final
 
 from msgspec import Struct
 
-from tlaverify.kernel.mentions import reached_subterms, symbols_in
+from tlaverify.induction.problem.formulas import is_hard_operator
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definitions
-from tlaverify.kernel.shapes import is_choose
-from tlaverify.kernel.term import Apply, Bind, Kind, Level, Symbol, Term, conjunction
-
-_HARD_OPERATORS: Final = frozenset({"Cardinality", "BagCardinality", "SelectSeq", "SortSeq"})
+from tlaverify.kernel.term import Bind, Kind, Level, Symbol, Term, conjunction
 
 
 class Folding(Struct, frozen=True):
@@ -36,7 +33,7 @@ def choose_folding(
     used = symbols_in(conjunction(terms), own)
     subjects = {symbol for statement in lemmas.values() for symbol in symbols_in(statement) if symbol in used}
     operators = (s for s in subjects if s in own and s.arity and s.level is Level.CONSTANT)
-    foldable = {symbol for symbol in operators if not only_hard or _is_hard(symbol, own)}
+    foldable = {symbol for symbol in operators if not only_hard or is_hard_operator(symbol, own)}
     folded = frozenset(foldable.intersection(_list_visible(terms, foldable, own)))
     cited = {name: lemma for name, lemma in lemmas.items() if not folded.isdisjoint(symbols_in(lemma))}
     if cited:
@@ -56,11 +53,3 @@ def _list_visible(terms: Sequence[Term], folded: Container[Symbol], own: Definit
     """The symbols that are left, or are passed, when all other definitions are expanded."""
     opened = {symbol: definition for symbol, definition in own.items() if symbol not in folded}
     return [*symbols_in(conjunction(terms), opened)]
-
-
-def _is_hard(operator: Symbol, own: Definitions) -> bool:
-    for term in reached_subterms([own[operator].body], own):
-        symbol = term.op if isinstance(term, Apply) else operator
-        if is_choose(term) or symbol.name in _HARD_OPERATORS or (symbol in own and own[symbol].recursive):
-            return True
-    return False

@@ -136,7 +136,7 @@ class UserTheorems:
                 yield from self._list_plans_with(key, near)
 
     def _may_apply(self, theorem: _Theorem, words: Set[Symbol]) -> bool:
-        """False for a theorem about other actions or other operators, even if it shares a variable or a set."""
+        """False for a theorem about other actions or other operators, even if it shares a variable."""
         used = self._list_words([theorem.rest])
         if theorem.level is Level.CONSTANT:
             subjects = {symbol for symbol in used if symbol.arity and symbol in self._system.own}
