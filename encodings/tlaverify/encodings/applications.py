@@ -93,7 +93,7 @@ def _list_calls(formulas: Iterable[Term], operators: set[Symbol]) -> list[Site]:
 
 
 def _remove_primes(site: Site) -> Site:
-    before = {term: term.args[0] for term in subterms(site.term) if is_builtin(term, "'")}
+    before: dict[Term, Term] = {t: t.args[0] for t in subterms(site.term) if is_builtin(t, "'")}
     return Site(replace_terms(site.term, before), site.bounds)
 
 
