@@ -23,7 +23,6 @@ from tlaverify.encodings.instances import instance
 from tlaverify.encodings.patterns import Aliases, match_trigger
 from tlaverify.encodings.sites import Site, generalise, list_sites
 from tlaverify.kernel import rules
-from tlaverify.kernel.branch import Branch
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import canonical, replace_terms, subterms
 from tlaverify.kernel.rules import Fact
@@ -54,9 +53,8 @@ class _Lemma(Struct, frozen=True):
     triggers: tuple[tuple[Apply, ...], ...]
 
 
-def apply_lemmas(state: Branch, goal: Term, pairs: Pairs) -> None:
-    """Replace the lemmas about all values by their instances."""
-    hypotheses = state.hypotheses
+def apply_lemmas(hypotheses: Sequence[Term], goal: Term, pairs: Pairs) -> tuple[list[Term], list[Fact]]:
+    """The hypotheses with lemmas, and the facts that take their place."""
     stated = [hypothesis for hypothesis in hypotheses if _read_lemmas(hypothesis)]
     lemmas = [*chain(*map(_read_lemmas, stated))]
     operators = {call.op for lemma in lemmas for call in chain(*lemma.triggers)}
@@ -72,10 +70,7 @@ def apply_lemmas(state: Branch, goal: Term, pairs: Pairs) -> None:
     general = {lemma.fact.term for lemma in lemmas if not _is_special_case(rules.prefix(lemma.fact.term)[0])}
     kept = [part for h in stated for part in rules.split(rules.assume(h)) if part.term not in general]
     instances = {canonical(fact.term): fact for fact in islice(facts, _MAX_INSTANCES)}
-    for hypothesis in stated:
-        state.drop(hypothesis)
-    for fact in (*kept, *instances.values()):
-        state.add(fact)
+    return stated, [*kept, *instances.values()]
 
 
 def has_lemmas(hypotheses: Iterable[Term]) -> bool:

@@ -144,7 +144,7 @@ def split(
             lemmas = Lemmas(notation)
             _add_recursion(s2, g, recursive, lemmas, unfolds=unfolds, has_laws=how.laws)
             if how.applied:
-                apply_lemmas(s2, g, how.applied)
+                _apply_lemmas(s2, g, how.applied)
             if how.instances:
                 last = _elaborate(s2, g, how, lemmas)
             else:
@@ -183,6 +183,14 @@ def _add_recursion(
     equations = [unfolding.equation for unfolding in recursive]
     for fact in laws:
         state.assume(rules.consequence(fact, lemmas.stated.union(equations)))
+
+
+def _apply_lemmas(state: Branch, goal: Term, pairs: Pairs) -> None:
+    lemmas, facts = apply_lemmas(state.hypotheses, goal, pairs)
+    for lemma in lemmas:
+        state.drop(lemma)
+    for fact in facts:
+        state.add(fact)
 
 
 def _is_type(hypothesis: Term) -> bool:

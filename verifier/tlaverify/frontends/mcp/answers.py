@@ -26,7 +26,7 @@ _TOOLS: Final = {
 """The tool for each command that has one."""
 _LISTS: Final = {
     "--property": "properties", "--hint": "hints", "--assume": "assume", "--invariant": "invariants",
-    "--lemma": "lemmas",
+    "--lemma": "lemmas", "--only": "only",
 }  # fmt: skip
 _VALUES: Final = {
     "--spec": "specification",
@@ -71,7 +71,8 @@ def for_assistant(document: JsonObject, call: ToolCall, verbose: bool, seconds: 
     steps = [step for step in (_tool_step(step, call, verbose) for step in document["next"]) if step]
     texts = {key: document.get(key) for key in ("proof", "draft") if call.arguments.get("proof_file")}
     if document["interrupted"]:
-        steps = [_repeat_step(call, seconds), *(step for step in steps if "more time" not in step["text"])]
+        steps = [step for step in steps if "more time" not in step["text"]]
+        steps.insert(len(steps) if call.schema == "inductive" else 0, _repeat_step(call, seconds))
     elif any(texts.values()):
         todo = "check that file" if texts["proof"] else "prove its open lemmas, and call this tool again"
         text = f"save {'proof' if texts['proof'] else 'draft'} as {call.arguments['proof_file']}; then {todo}"
@@ -80,7 +81,7 @@ def for_assistant(document: JsonObject, call: ToolCall, verbose: bool, seconds: 
     if verbose:
         return adapted
     if call.schema == "inductive":
-        return shorten(_with_findings_only(adapted)) | texts
+        return _shorten_table(_with_findings_only(adapted)) | texts
     return shorten(_without_proof_texts(adapted) if call.schema == "infer" else adapted)
 
 
@@ -107,6 +108,15 @@ def _with_findings_only(table: JsonObject) -> JsonObject:
     left = [{"id": plural(count, "cell"), "reason": reason} for reason, count in counts.items()]
     left += (entry for entry in table["not_checked"] if entry["id"] not in names)
     return table | {"conjuncts": rows, "not_checked": left, "lemmas": [], "proof": None, "draft": None}
+
+
+def _shorten_table(table: JsonObject) -> JsonObject:
+    """If the details of some cells must go, the summary still names them all."""
+    short = shorten(table)
+    names = [f"{row['name']}/{cell['column']}" for row in table["conjuncts"] for cell in row["cells"]]
+    if sum(len(row["cells"]) for row in short["conjuncts"]) == len(names):
+        return short
+    return shorten(table | {"summary": f"{table['summary']}; false or open: {', '.join(names)}"})
 
 
 def _rank_cell(cell: JsonObject) -> int:

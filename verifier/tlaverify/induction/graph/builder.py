@@ -108,7 +108,10 @@ class CellBuilder:
         """The step of a cell, without its proof."""
         text, name = self.outline.system, key.conjunct or f"({AND.join(plan.premises)})"
         if self._is_whole_column(key, plan):
-            name, plan = self.whole, replace(plan, premises=(self.whole,))
+            name = self.whole
+            if key.column == INIT:
+                return CellProof(name, self.graph.layers, text.init, in_next_state=False)
+            plan = replace(plan, premises=(self.whole,), primed=self.graph.layers)
         if key.column == INIT:
             return CellProof(name, plan.premises if plan.implied else (), text.init, in_next_state=False)
         if plan.implied:
@@ -160,14 +163,14 @@ class CellBuilder:
         subscript = self.scope.list_definitions([self.problem.system.subscript])
         return self.scope.cite_for_stuttering([self.whole, *subscript, *self.list_definitions(conjuncts)])
 
-    def conclude(self, goal: str, link: DraftStep) -> None:
-        """Add the theorem ``Spec => []goal``.  The step ``link`` derives the goal from the invariant."""
+    def conclude(self, goal: str, *links: DraftStep) -> None:
+        """Add the theorem ``Spec => []goal``.  The steps link the invariant to the goal and to the layers."""
         if step_goals := tuple(self.graph.select(Role.STEP_GOAL)):
             # The writer fills it.
             self.outline.below[self.step_lemma] = ModuleUnit("LEMMA", self.step_lemma, "")
             self.outline.theorems[self.step_lemma] = step_goals
-        facts = (self.initiation, self.consecution, f"<1>{link.label}", "PTL")
-        proof = end_with_qed(link, qed=ByProof(facts, self.scope.opening))
+        facts = (self.initiation, self.consecution, *(f"<1>{link.label}" for link in links), "PTL")
+        proof = end_with_qed(*links, qed=ByProof(facts, self.scope.opening))
         # The theorem has the name of the specification, so that it follows later changes of that.
         statement = f"{self.scope.specification} => []{goal}"
         self.outline.below[self.safe] = ModuleUnit("THEOREM", self.safe, statement, proof)

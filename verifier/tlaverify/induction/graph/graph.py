@@ -106,6 +106,7 @@ class ProofGraph(ConjunctGraph[GraphRow]):
     failures  the last attempt at each other cell, if there was one.
     families  for each family of sets such as quorums, theorems about it by their preferred names.
     premises_of_facts  the assumptions from the TLC model that each of these theorems needs.
+    layers    the rows that a theorem shows to be invariants.  They have no cells, and hold after each step.
     """
 
     def __init__(self, system: TransitionSystem) -> None:
@@ -115,6 +116,7 @@ class ProofGraph(ConjunctGraph[GraphRow]):
         self.failures: Final[dict[CellKey, CellFailure]] = {}
         self.families: Final[dict[Term, Mapping[str, Term]]] = {}
         self.premises_of_facts: Final[dict[Term, Sequence[Term]]] = {}
+        self.layers: tuple[str, ...] = ()
 
     def propose(self, conjunct: Conjunct, role: Role) -> None:
         """Add a row without cells, unless the graph has the conjunct."""
@@ -156,6 +158,11 @@ class ProofGraph(ConjunctGraph[GraphRow]):
             self.premises_of_facts.update(other.premises_of_facts)
 
     @property
+    def asked(self) -> list[str]:
+        """The rows that have cells."""
+        return [name for name in self.rows if name not in self.layers]
+
+    @property
     def stuttering_column(self) -> int:
         return len(self.system.actions) + 1
 
@@ -163,6 +170,8 @@ class ProofGraph(ConjunctGraph[GraphRow]):
         """The plan that has proved the cell: by itself, with its whole column, or with its whole row."""
         if key in self.proved:
             return self.plans[key]
+        if key.conjunct in self.layers:
+            return CellPlan(primed=(key.conjunct,))
         if self.is_in_proved_column(key):
             return self.plans[CellKey(WHOLE, key.column)]
         row = CellKey(key.conjunct, NEXT)

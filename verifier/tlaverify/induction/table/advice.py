@@ -1,17 +1,21 @@
-"""What else a user needs to know about a table without an answer: false conjuncts, and open parts."""
+"""What else a user needs to know about a table without an answer: false conjuncts, and open cases."""
 
 from collections.abc import Set
 from functools import partial
+from textwrap import indent
 from typing import Final
 
 from tlaverify.induction.assumptions.consistency import require_consistent
-from tlaverify.induction.table.filling import Filling
+from tlaverify.induction.table.filling import CandidateCells, Filling
+from tlaverify.induction.table.tactics.structured import split_into_cases
 from tlaverify.induction.table.view import CellView
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import builtin
 from tlaverify.models.modelcheck.decision import ModelAnswer
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.systems.verification_conditions import implication
 lazy from tlaverify.induction.table.reachable import find_violations
+lazy from tlaverify.induction.tactics.infinite_sets import list_missing_finiteness
 
 SEARCHED_STATES: Final = 5_000
 """The number of states in which false conjuncts are sought, unless the user gives another.
@@ -21,7 +25,7 @@ They take about as long as a small table.
 _FEW_STATES: Final = 1_000
 """The same if no cell has a counterexample for the fixed constants."""
 _SPLIT_CELLS: Final = 3
-"""The number of open cells whose parts are tried.  A report explains as many."""
+"""The number of open cells that are narrowed down.  A report explains as many."""
 
 
 def check_assumptions(filling: Filling) -> None:
@@ -51,12 +55,35 @@ def find_false_conjuncts(filling: Filling, violated: dict[str, ModelAnswer]) -> 
         _explore(filling, asked - {*failing, *table.graph.find_inductive_subset()}, violated)
 
 
-def find_open_parts(view: CellView) -> None:
+def narrow_open_cells(view: CellView) -> None:
+    """Give the first open cells the lemmas that would close them.  A cell may turn out to need none."""
     table = view.cells.table
     cells = {key: view.build_cell(key) for key in table.keys if key in table.graph.failures}
     tried = [key for key, cell in cells.items() if cell.is_open and not cell.was_skipped]
     for key in tried[:_SPLIT_CELLS]:
-        view.find_open_parts(key)
+        split = split_into_cases(table, key, view.cells.theorems.cite_for_cases(key))
+        if plan := split.prove():
+            table.trials.try_plans({key: iter([plan])})
+        name = view.cells.proof.name_lemma(key)
+        invariant = _print_invariant(view.cells)
+        lemmas = [
+            f"LEMMA {name}_{number} ==\n{indent(split.state_open_case(found, invariant), '  ')}"
+            for number, found in enumerate(split.open, 1)
+        ]
+        with table.structured.open_theory(table.builder) as theory:
+            missing = dict.fromkeys(list_missing_finiteness(theory.notation, key))
+        advice = [f"a set is not known to be finite; add this to the invariant: {text}" for text in missing]
+        view.parts[key] = (*lemmas, *advice, *filter(None, [view.cells.theorems.describe_use(key)]))
+
+
+def _print_invariant(cells: CandidateCells) -> list[str]:
+    """All that a cell assumes, without the names that only the proof module has."""
+    candidate = cells.candidate
+    rows = cells.table.graph.rows
+    others = [rows[name].formula for name in (candidate.added, *candidate.proved) if name]
+    return list(
+        dict.fromkeys(map(cells.table.builder.scope.print_line, (*conjuncts(candidate.formula), *others)))
+    )
 
 
 def _explore(filling: Filling, names: Set[str], violated: dict[str, ModelAnswer]) -> None:

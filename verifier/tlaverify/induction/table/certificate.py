@@ -52,7 +52,8 @@ def certify(filling: Filling, disagreements: Sequence[Result]) -> TableCertifica
     objection = ""
     work = 0.0
     in_model = ModelOutcome()
-    if not unproved or not all(cells.fixed.suffices(key) for key in graph.plans if key.conjunct):
+    needs_no_proof = unproved and all(cells.fixed.suffices(key) for key in graph.plans if key.conjunct)
+    if filling.layers or not needs_no_proof:
         objection, work = _check_proof(filling, disagreements)
     if unproved and not objection:
         filling.options.status("testing the answer")

@@ -31,6 +31,7 @@ class CandidateInvariant(Struct, frozen=True):
     opened     the definitions that were expanded to find the parts.
     types      the names of the conjuncts that give a variable its type.
     added      the name of the conjunct with the types that ``formula`` lacks; empty if there is none.
+    proved     the names of the conjuncts that are known to be invariants.  ``formula`` need not have them.
     """
 
     formula: Term
@@ -38,6 +39,7 @@ class CandidateInvariant(Struct, frozen=True):
     opened: tuple[Symbol, ...]
     types: tuple[str, ...]
     added: str = ""
+    proved: tuple[str, ...] = ()
 
 
 def split_candidate(
@@ -46,19 +48,25 @@ def split_candidate(
     kept: Container[str] = (),
     added: Term | None = None,
     reserved: Iterable[str] = (),
+    *,
+    proved: Sequence[tuple[str, Term]] = (),
 ) -> CandidateInvariant:
     """Split named state predicates. A type invariant stays whole, and a repeated conjunct counts once.
 
     kept   the definitions that must not be expanded, because the model replaces them.
     added  types that the user has not given.  They become the first conjunct.
     reserved  names that a new conjunct must not have.
+    proved  named invariants that need no proof.  Their other conjuncts come last.
     """
     splitter = _Splitter(system, kept)
     found: dict[Term, Conjunct] = {}
-    printed = (*(action.closed for action in system.actions), *(formula for _, formula in given))
+    printed = (*(action.closed for action in system.actions), *(formula for _, formula in (*given, *proved)))
     binders = (t for t in all_subterms(printed) if isinstance(t, Bind))
     taken = {*system.module.scope.names, *reserved, *(b.symbol.name for t in binders for b in t.bounds)}
-    for owner, formula in (part for pair in given for part in splitter.name_parts(*pair)):
+    own, known = (
+        [part for pair in group for part in splitter.name_parts(*pair)] for group in (given, proved)
+    )
+    for owner, formula in (*own, *known):
         if formula not in found:
             defined = splitter.name_of(formula) == owner and owner in system.module.scope.names
             name = owner if defined else pick_unused_name(re.sub(r"\W", "_", owner), taken)
@@ -69,7 +77,14 @@ def split_candidate(
         found = {added: Conjunct(extra, added), **found}
     types = tuple(c.name for c in found.values() if list_typed(system, c.formula))
     whole = conjunction(list(dict.fromkeys(formula for _, formula in given)))
-    return CandidateInvariant(whole, tuple(found.values()), tuple(splitter.opened), types, extra)
+    return CandidateInvariant(
+        whole,
+        tuple(found.values()),
+        tuple(splitter.opened),
+        types,
+        added=extra,
+        proved=tuple(dict.fromkeys(found[formula].name for _, formula in known)),
+    )
 
 
 class _Splitter:

@@ -24,6 +24,7 @@ from tlaverify.induction.table.columns import list_columns, select_cells
 from tlaverify.induction.table.conjuncts import CandidateInvariant, split_candidate
 from tlaverify.induction.table.counterexamples import CounterexampleSearch
 from tlaverify.induction.table.fixed_cells import FixedCells
+from tlaverify.induction.table.layers import Layer
 from tlaverify.induction.table.loop import CellLoop
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.options import InductiveOptions
@@ -89,6 +90,7 @@ class Filling(Struct, dict=True, kw_only=True):
 
     given     the named parts of the candidate.
     file      the proof with the user's lemmas.
+    layers    the proved invariants that every cell assumes.
     reserved  names that the proof must not define.
     needs_proofs  whether a cell needs a proof even if it holds for all constants that the module allows.
     """
@@ -100,6 +102,7 @@ class Filling(Struct, dict=True, kw_only=True):
     trials: CellTrials
     options: InductiveOptions
     file: ProofFile = field(default_factory=ProofFile)
+    layers: Sequence[Layer] = ()
     reserved: set[str] = field(default_factory=set)
     needs_proofs: bool = False
     listener: FillingListener = field(default_factory=FillingListener)
@@ -119,7 +122,12 @@ class Filling(Struct, dict=True, kw_only=True):
 
     @cached_property
     def types(self) -> MissingTypes:
-        return MissingTypes(self.context, self.decider, conjunction([formula for _, formula in self.given]))
+        return MissingTypes(self.context, self.decider, conjunction([formula for _, formula in self.assumed]))
+
+    @property
+    def assumed(self) -> list[tuple[str, Term]]:
+        """The named formulas that hold before a step: the candidate's parts, and then the layers."""
+        return [*self.given, *((layer.theorem, layer.formula) for layer in self.layers)]
 
     def begin(self) -> None:
         """A proof may do without the missing types, but a circuit cannot.  Raises KeyboardInterrupt."""
@@ -170,14 +178,17 @@ class Filling(Struct, dict=True, kw_only=True):
         system = self.decider.system
         options = self.options
         types = conjunction(added) if added else None
-        candidate = split_candidate(system, self.given, self.decider.kept, types, self.reserved)
+        proved = self.assumed[len(self.given) :]
+        candidate = split_candidate(
+            system, self.given, self.decider.kept, types, self.reserved, proved=proved
+        )
         invariant = {conjunct.name: conjunct.formula for conjunct in candidate.conjuncts}
         typing = extract_typing(system, conjunction([*invariant.values()]), "") or _NO_TYPES
         problem = Problem(system, candidate.formula, "", typing, self.additions)
         prover = CellProver(self.trials)
         builder = self._make_builder(problem, candidate, prover)
         properties = {} if self.needs_proofs else list_properties(self.context, self.given)
-        proof = TableProof(builder, self.trials, candidate, properties, self.file)
+        proof = TableProof(builder, self.trials, candidate, properties, self.file, layers=self.layers)
         last = self._cells.last if self._cells else self._load_round(problem)
         fixed = FixedCells(
             self.decider,
@@ -192,8 +203,8 @@ class Filling(Struct, dict=True, kw_only=True):
         theorems.unproved.update(dict.fromkeys(options.unproved, "not proved"))
         columns = list_columns(system)
         texts = {conjunct.name: self._show_conjunct(conjunct) for conjunct in candidate.conjuncts}
-        keys = select_cells([*invariant], columns, options.only, candidate.added)
-        builder.graph.plans.update(dict.fromkeys(select_cells([*invariant], columns, ()), CellPlan()))
+        keys = select_cells(builder.graph.asked, columns, options.only, candidate.added)
+        builder.graph.plans.update(dict.fromkeys(select_cells(builder.graph.asked, columns, ()), CellPlan()))
         table = OpenTable(
             builder=builder,
             prover=prover,
@@ -217,6 +228,7 @@ class Filling(Struct, dict=True, kw_only=True):
         graph = ProofGraph(problem.system)
         for conjunct in candidate.conjuncts:
             graph.propose(conjunct, Role.GOAL)
+        graph.layers = candidate.proved
         builder = CellBuilder(problem, graph, self.trials.path.stem, prover.operators, reserved=self.reserved)
         if candidate.added:
             types = [graph.rows[candidate.added].formula]

@@ -170,7 +170,7 @@ class CellLoop:
             return []
         asked = Counter(key.column for key in table.keys)
         numbers = dict.fromkeys(key.column for key in keys)
-        return [CellKey(WHOLE, number) for number in numbers if asked[number] == len(table.graph.rows)]
+        return [CellKey(WHOLE, number) for number in numbers if asked[number] == len(table.graph.asked)]
 
     def _describe(self, method: Method, key: CellKey) -> Hashable:
         """All that may make another attempt at the cell succeed."""
@@ -295,7 +295,7 @@ class CellLoop:
                 self._lost[cell] = self._lost.get(cell, 0.0) + seconds / len(cells)
 
     def _list_cells(self, key: CellKey) -> Iterator[CellKey]:
-        names = self.table.graph.rows if key.conjunct == WHOLE else [key.conjunct]
+        names = self.table.graph.asked if key.conjunct == WHOLE else [key.conjunct]
         return (CellKey(name, key.column) for name in names)
 
     def _name_cell(self, key: CellKey) -> str:

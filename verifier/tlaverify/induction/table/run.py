@@ -14,6 +14,7 @@ from tlaverify.induction.table.certificate import certify, list_assumed
 from tlaverify.induction.table.filling import Filling
 from tlaverify.induction.table.fixed_cells import make_decider
 from tlaverify.induction.table.in_model import check_assertions, check_in_model
+from tlaverify.induction.table.layers import find_layers
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.progress import TableProgress
 from tlaverify.induction.table.reading import read_candidate, read_last_proof
@@ -105,7 +106,10 @@ class _Run:
         self.progress: Final = TableProgress(options)
         self._disagreements: Final[list[Result]] = []
         system, additions = context.assume_model()
-        invariant = conjunction([formula for _, formula in given])
+        self._unproved: Final = dict.fromkeys(options.unproved, "not proved")
+        # An answer for fixed constants rests on no proof.
+        layers = () if options.fixed_constants else find_layers(system, given, context.trials, self._unproved)
+        invariant = conjunction([*(formula for _, formula in given), *(layer.formula for layer in layers)])
         checker = Checker(context.prover, options.cache.outcomes if options.cache else None, self._on_result)
         # The table has its own search for counterexamples, which satisfy all conjuncts.
         own_options = ALL_PASSES.apply(context.prover.options)
@@ -118,13 +122,14 @@ class _Run:
             trials=replace(context.trials, checker=checker, options=own_options),
             options=options,
             file=ProofFile() if options.fixed_constants else read_last_proof(context, options),
+            layers=layers,
             listener=self.progress,
         )
 
     def conclude(self) -> InductionTable:
         """Decide the open cells, and save the round for the next run."""
         filling = self.filling
-        found = TableFindings()
+        found = TableFindings(unproved=self._unproved)
         try:
             self._examine(found)
         except KeyboardInterrupt:
@@ -146,7 +151,9 @@ class _Run:
             advice.check_assumptions(filling)
             advice.find_false_conjuncts(filling, found.violated)
             if not (table.refuted or found.violated):
-                advice.find_open_parts(self.progress.view)
+                advice.narrow_open_cells(self.progress.view)
+                if not table.graph.list_open_cells():
+                    found.certificate = certify(filling, self._disagreements)
         if not (found.violated or (found.certificate and found.certificate.in_model.violated)):
             found.in_model = self._check_model(found.is_answered)
 

@@ -1,7 +1,7 @@
 """Turn what is known about a candidate into an ``InductionTable``.  That is possible at any time."""
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from msgspec import Struct, field
 
@@ -43,11 +43,13 @@ class TableFindings(Struct):
     certificate  None unless the cells are decided, and their last checks have ended.
     violated     by their names, the conjuncts that are false in a reachable state.
     in_model     the result of exploring the TLC model; None if that has not been done.
+    unproved     the states of the theorems that would be layers if they were proved.
     """
 
     certificate: TableCertificate | None = None
     violated: dict[str, ModelAnswer] = field(default_factory=dict)
     in_model: ModelOutcome | None = None
+    unproved: Mapping[str, str] = field(default_factory=dict)
     interrupted: bool = False
 
     @property
@@ -63,7 +65,7 @@ def summarise_table(filling: Filling, progress: TableProgress, found: TableFindi
     is_proved = not cells.table.graph.list_open_cells()
     needs_advice = not (found.is_answered or options.fixed_constants)
     warnings = (*_list_warnings(filling, found), *in_model.warnings, *progress.view.list_defects())
-    warnings += (*cells.proof.warnings, *_list_unproved_theorems(filling))
+    warnings += (*cells.proof.warnings, *_list_unproved_theorems(filling, found))
     warnings += tuple(contradiction(a.check) for a in in_model.violated if a.decision.contradictory)
     if needs_advice:
         refuting = [refutation.counterexample.constants for refutation in cells.fixed.refuted.values()]
@@ -78,6 +80,7 @@ def summarise_table(filling: Filling, progress: TableProgress, found: TableFindi
             found.violated.get(conjunct.name),
         )
         for conjunct in cells.candidate.conjuncts
+        if conjunct.name not in cells.candidate.proved
     )
     ending: Answered | Unanswered = Unanswered(
         certificate.objection if certificate else "", found.interrupted
@@ -115,8 +118,8 @@ def _list_warnings(filling: Filling, found: TableFindings) -> Iterator[Diagnosti
         yield from certificate.in_model.warnings
 
 
-def _list_unproved_theorems(filling: Filling) -> Iterator[Diagnostic]:
-    for name, state in filling.cells.theorems.unproved.items():
+def _list_unproved_theorems(filling: Filling, found: TableFindings) -> Iterator[Diagnostic]:
+    for name, state in {**found.unproved, **filling.cells.theorems.unproved}.items():
         yield Diagnostic("not-used", f"the theorem {name} is not used, as it is {state}", severity="note")
 
 
@@ -150,6 +153,7 @@ def _describe_scope(filling: Filling, with_unsaid: bool) -> AnswerScope:
     write = cells.table.builder.scope.print_line
     return AnswerScope(
         assumptions=tuple((name, write(formula)) for name, formula in assumptions),
+        layers=tuple((layer.theorem, write(layer.formula)) for layer in filling.layers),
         guesses=list_guesses(assumptions),
         switches=name_switches(assumptions),
         fixed_sizes=list_fixed_sizes(system, (formula for _, formula in assumptions)),

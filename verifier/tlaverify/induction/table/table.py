@@ -52,7 +52,7 @@ class Cell(Struct, frozen=True):
     reads       the variables that the conjunct or the action reads.
     is_new      whether the last round had no counterexample here.
     lemma       for an open cell, the name of the LEMMA that states it in the proof module.
-    parts       for the first open cells, which parts of the goal or the action are open, in words.
+    parts       for the first open cells, the lemmas that would close them, and which theorems were tried.
     """
 
     conjunct: str
@@ -183,6 +183,7 @@ class AnswerScope(Struct, frozen=True):
     """What the answer of a table assumes, and what it does not cover.
 
     assumptions  what the proofs assume: pairs of a name or an origin, and a formula.
+    layers       the proved invariants that every cell assumes: pairs of a theorem and a formula.
     guesses      the assumptions that the user has not stated.
     switches     the values of the model's switches on which the answer rests.
     fixed_sizes  the sizes to which the module or the user limits the answer, such as ``N = 2``.
@@ -194,6 +195,7 @@ class AnswerScope(Struct, frozen=True):
     """
 
     assumptions: tuple[tuple[str, str], ...]
+    layers: tuple[tuple[str, str], ...]
     guesses: tuple[Term, ...]
     switches: tuple[str, ...]
     fixed_sizes: tuple[str, ...]

@@ -2,7 +2,6 @@
 
 from typing import Final
 
-from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.finite.cells import ConfirmedStep
 from tlaverify.induction.finite.decider import INTERNAL_ERROR
 from tlaverify.induction.graph.cells import NEXT, CellKey, CellPlan, deduplicate
@@ -11,16 +10,14 @@ from tlaverify.induction.table.filling import CandidateCells
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.induction.table.rounds import Round
 from tlaverify.induction.table.table import NOT_REACHED, NOT_TRIED, Cell, CellStatus
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.rewrite import children
-from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, is_builtin
-from tlaverify.solvers.schedule.parts import parts_of
 
 
 class CellView:
-    """``keys`` has all cells, and ``parts`` says for some open ones which cases are open."""
+    """``keys`` has all cells, and ``parts`` has for some open ones the lemmas that would close them."""
 
     def __init__(self, cells: CandidateCells, options: InductiveOptions) -> None:
         self.cells: Final = cells
@@ -29,7 +26,7 @@ class CellView:
         self._fixed: Final = cells.fixed
         self._graph: Final = cells.table.graph
         self.columns: Final = list_columns(self._graph.system)
-        self.keys: Final = select_cells([*self._graph.rows], self.columns, ())
+        self.keys: Final = select_cells(self._graph.asked, self.columns, ())
         self.parts: Final[dict[CellKey, tuple[str, ...]]] = {}
 
     def find_status(self, key: CellKey) -> CellStatus | None:
@@ -64,24 +61,6 @@ class CellView:
                 cell, bounds=self._fixed.answers[key].bounds, premises=self._fixed.answers[key].premises
             )
         return cell if self._fixed.suffices(key) else replace(cell, reason=self._explain(key, interrupted))
-
-    def find_open_parts(self, key: CellKey) -> None:
-        """Say which parts of an unproved cell are open.  This is only advice, and changes no status.
-
-        Such as ``open for x < n; holds for x > 0``.  Empty if the cell has one part, or none is proved.
-        """
-        prover = self._table.prover
-        plan = replace(self._graph.plans[key], draft=None)
-
-        def is_proved(part: Obligation) -> bool:
-            return prover.trials.check([part], FIRST_PASSES)[0].proved
-
-        try:
-            obligations = prover.elaborate(self._table.builder, {key: plan})[key]
-        except DiagnosticError:
-            return
-        for whole in obligations[-1:]:
-            self.parts[key] = tuple(map(str, parts_of(whole, is_proved, deep=True)))
 
     def _explain(self, key: CellKey, interrupted: bool) -> str:
         answer = self._fixed.answers.get(key)

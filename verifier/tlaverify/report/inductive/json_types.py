@@ -53,7 +53,7 @@ class CellJson(Struct, frozen=True):
     premises  the conjuncts that the proof assumes.
     reason    why it is unknown.
     lemma     the LEMMA that states an unproved cell in the written proof.
-    parts     which parts of it are open, in words.
+    parts     the lemmas that would close it, and which theorems were tried.
     bounds    those of a bounded cell.
     """
 

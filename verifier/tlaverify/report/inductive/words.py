@@ -74,6 +74,12 @@ def summary(table: InductionTable) -> str:
         Inductiveness.UNKNOWN: _describe_doubt(table),
         Inductiveness.INTERRUPTED: "interrupted",
     }[table.conclusion]
+    if scope.layers and table.conclusion not in (Inductiveness.FALSE, Inductiveness.INTERRUPTED):
+        layers = [
+            f"{formula}, which {theorem} proves" if formula.isidentifier() else f"the invariant of {theorem}"
+            for theorem, formula in scope.layers
+        ]
+        conclusion += f", on top of {enumerated(layers)}"
     if isinstance(table.ending, Answered) and table.in_model.leaves_assertions:
         conclusion += "; the calls of Assert are not proved"
     doubt = MAY_BE_VACUOUS if table.judgement.doubts else ""
@@ -223,7 +229,7 @@ def next_step(table: InductionTable) -> Suggestion:
     if conclusion is Inductiveness.MODEL_NOT_CHECKED:
         return Suggestion("correct the specification or the TLC configuration, or name another with --config")
     if conclusion is Inductiveness.INTERRUPTED:
-        return Suggestion("check the invariant again, with more time", command(table))
+        return _step_after_interruption(table)
     if conclusion is Inductiveness.FALSE:
         if not table.false_names:
             other = " or the TLC configuration" if table.subject.model else ""
@@ -239,6 +245,15 @@ def next_step(table: InductionTable) -> Suggestion:
     if cells:
         return cell_next_step(table, cells[0])
     return Suggestion("try a larger budget", command(table, "--budget", "4"))
+
+
+def _step_after_interruption(table: InductionTable) -> Suggestion:
+    """An open cell may not have been searched for a counterexample yet, so nobody should try to prove it."""
+    if not (cells := list_findings(table)):
+        return Suggestion("check the invariant again, with more time", command(table))
+    if cells[0].refutation is not None:
+        return cell_next_step(table, cells[0])
+    return Suggestion("work on one open cell, which may be false", command(table, "--only", cells[0].name))
 
 
 def step_after_writing(table: InductionTable, file: str) -> Suggestion:
@@ -338,12 +353,18 @@ def cell_details(cell: Cell, width: int, constants: str = "", whole: bool = Fals
     """
     if cell.refutation is None:
         yield from ("", *wrap_text(cell.formula, width, 2, 2), "", *wrap_text(cell.reason, width, 2))
-        yield from (line for parts in cell.parts for line in wrap_text(parts, width, 2))
+        lemmas = [part for part in cell.parts if part.startswith("LEMMA ")]
+        yield from (line for part in cell.parts if part not in lemmas for line in wrap_text(part, width, 2))
         if cell.status is CellStatus.HOLDS:
             yield from wrap_text(f"it holds {constants}", width, 2)
         elif cell.status is CellStatus.BOUNDED:
             text = f"it has no counterexample {constants} within these bounds: {'; '.join(cell.bounds)}"
             yield from wrap_text(text, width, 2)
+        if lemmas:
+            yield "  what remains is this; the cell is closed once your module proves it:"
+            yield from (
+                line for lemma in lemmas for line in ("", *textwrap.indent(lemma, "    ").split("\n"))
+            )
         return
     reading = cell.refutation.reading
     shown = {*cell.reads, *(name for name, _ in reading.changed())}

@@ -7,13 +7,12 @@ gives   Inv /\\ Pick => Inv'   and   Inv /\\ Drop => Inv'
 from collections.abc import Callable, Iterator
 from typing import Final
 
-from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.shapes import is_call, is_universal
+from tlaverify.kernel.shapes import is_call
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin
 from tlaverify.language.semantics.printing import show
@@ -30,18 +29,15 @@ _STUTTERING: Final = "stuttering"
 _Cases = list[tuple[str, Obligation]]
 
 
-def parts_of(
-    obligation: Obligation, proved: Callable[[Obligation], bool], deep: bool = False
-) -> tuple[Parts, ...]:
+def parts_of(obligation: Obligation, proved: Callable[[Obligation], bool]) -> tuple[Parts, ...]:
     """The cases of an unproved obligation, by action and by conjunct.  Empty if no case can be proved.
 
     proved  tells whether an obligation can be proved with a small budget.
-    deep    whether to look for conjuncts below universal quantifiers, too.
     """
     if obligation.level is Level.TEMPORAL:
         return ()
     out = []
-    for cases in (_actions(obligation), _conjuncts(obligation, deep)):
+    for cases in (_actions(obligation), _conjuncts(obligation)):
         parts = _try_cases(cases, proved)
         if parts.holds:
             out.append(replace(parts, uncited=_find_uncited_cases(parts, cases, obligation, proved)))
@@ -123,23 +119,17 @@ def _with_case(obligation: Obligation, assumed: Term, case: Term) -> Obligation:
     return replace(obligation, hypotheses=facts, goal=put_in_goal(obligation.goal))
 
 
-def _conjuncts(obligation: Obligation, deep: bool) -> _Cases:
+def _conjuncts(obligation: Obligation) -> _Cases:
     """One case for each conjunct of the goal; the definition that the goal names is expanded."""
     visible = {s: d for s, d in obligation.definitions.items() if s in obligation.visible}
 
     def parts(goal: Term) -> Iterator[tuple[str, Term]]:
-        whole = unfold_head(goal, visible)
-        if deep and is_universal(whole):
-            bounds, body = open_bind(whole)
-            yield from ((name, forall(bounds, part)) for name, part in parts(body))
-        elif deep and whole != goal and is_builtin(whole, "=>"):
-            yield from parts(whole)
-        elif is_builtin(goal, "=>"):
+        if is_builtin(goal, "=>"):
             yield from ((name, builtin("=>", goal.args[0], part)) for name, part in parts(goal.args[1]))
         elif is_builtin(goal, "'"):
             yield from ((name, builtin("'", part)) for name, part in parts(goal.args[0]))
         else:
-            yield from ((_name(part), part) for part in conjuncts(whole))
+            yield from ((_name(part), part) for part in conjuncts(unfold_head(goal, visible)))
 
     return [(name, replace(obligation, goal=part)) for name, part in parts(obligation.goal)]
 

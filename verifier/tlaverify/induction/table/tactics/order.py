@@ -66,6 +66,7 @@ ORDER: Final[tuple[Tactic | CellRefuter, ...]] = (
     Tactic(premises.vary_data_lemmas, price=2),
     Tactic(structured.prove_by_stability, price=7),
     Tactic(premises.cite_theorems, price=7, reads_finished=True),
+    Tactic(structured.cite_in_cases, price=7),
     Tactic(citations.instantiate_from_models, price=7),
     Tactic(structured.derive_in_one_state, price=7, reads_finished=True),
     Tactic(structured.instantiate_at_constants, price=7),

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
+from tlaverify.induction.engine.effort import FIRST_PASSES
 from tlaverify.induction.finite.cells import FiniteResult
 from tlaverify.induction.graph.attempts import LONGER, add_assumptions
 from tlaverify.induction.graph.cells import INIT, NEXT, CellKey, CellPlan
@@ -15,6 +16,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import is_builtin
 from tlaverify.models.systems.unfold import unfold_head
 lazy from tlaverify.induction.tactics import proof, recursion
+lazy from tlaverify.induction.tactics.cases import CaseSplit
 lazy from tlaverify.induction.tactics.claim import CellClaim
 
 _CHEAP_ROWS: Final = 12
@@ -115,6 +117,19 @@ def assume_next_state(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
     primed = tuple(name for name in finished if name in premises)
     if not set(primed) <= set(table.typed):
         yield from _prove(table, key, premises, (proof.SAME_QUORUM, proof.TWO_QUORUMS), primed=primed)
+
+
+def cite_in_cases(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """The user may have proved the one case of the cell that was open."""
+    if table.theorems is not None and key.column != NEXT and (proofs := table.theorems.cite_for_cases(key)):
+        yield from filter(None, [split_into_cases(table, key, proofs).prove()])
+
+
+def split_into_cases(table: OpenTable, key: CellKey, theorems: Sequence[ByProof] = ()) -> CaseSplit:
+    plans = (make_plain_plan(table, key, names, FIRST_PASSES) for names in ((), table.graph.rows))
+    citations = dict.fromkeys(table.builder.build_cell(key, plan).citations for plan in plans)
+    with table.structured.open_theory(table.builder) as theory:
+        return CaseSplit(theory, key, [*citations], theorems)
 
 
 def _count_briefly(core: CorePlan, is_cut_short: bool) -> Iterator[CellPlan]:

@@ -23,6 +23,7 @@ from tlaverify.check.proofs.recipe import Recipe, recipe_of
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.induction.graph.builder import CellBuilder
 from tlaverify.induction.graph.cells import (
+    AND,
     INIT,
     WHOLE,
     AuxiliaryUnits,
@@ -38,6 +39,7 @@ from tlaverify.induction.graph.writer import list_words, write_around, write_fac
 from tlaverify.induction.problem.fresh_names import pick_unused_name, take_unused_name
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant
+from tlaverify.induction.table.layers import Layer
 from tlaverify.induction.table.written.proof_file import Piece, ProofFile, select_kept
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
@@ -63,6 +65,7 @@ class TableProof:
 
     properties  by their names, the parts of the candidate that get theorems of their own.  The other
                 conjuncts are lemmas, which a repair may change.
+    layers      the proved invariants on which the candidate builds.
     warnings    about the user's units that cannot be used.
     """
 
@@ -73,7 +76,10 @@ class TableProof:
         candidate: CandidateInvariant,
         properties: Mapping[str, Term],
         file: ProofFile,
+        *,
+        layers: Sequence[Layer] = (),
     ) -> None:
+        self._layers: Final = layers
         self._builder, self._outline, self._trials = builder, builder.outline, trials
         self._outline.labels = list_labels(builder.graph.system)
         self._candidate, self._file = candidate, file
@@ -127,8 +133,8 @@ class TableProof:
         candidate = self._candidate
         goal = builder.scope.print_operand(candidate.formula)
         opened = builder.scope.name_symbols(candidate.opened)
-        link = f"{builder.whole} {'=>' if candidate.added else '<=>'} {goal}"
-        builder.conclude(goal, DraftStep("1", link, self._prove_link()))
+        link = f"{builder.whole} {'=>' if candidate.added or self._layers else '<=>'} {goal}"
+        builder.conclude(goal, DraftStep("1", link, self._prove_link()), *self._prove_layers())
         for name, formula in self._corollaries.items():
             own = builder.scope.print_operand(formula)
             step = DraftStep("1", f"{goal} => {own}", ByProof((), tuple(n for n in opened if n != own)))
@@ -144,6 +150,18 @@ class TableProof:
         parts = (conjunct.name for conjunct in self._candidate.conjuncts if not conjunct.defined)
         opened = self._builder.scope.name_symbols(self._candidate.opened)
         return ByProof((), (self._builder.whole, *opened, *parts))
+
+    def _prove_layers(self) -> Iterator[DraftStep]:
+        """The steps that show that the rows without cells always hold."""
+        scope = self._builder.scope
+        formulas = [scope.print_operand(layer.formula) for layer in self._layers]
+        for number, (layer, formula) in enumerate(zip(self._layers, formulas, strict=True), 2):
+            opening = (*scope.opening, *scope.name_symbols(layer.opening))
+            proof = by(layer.theorem, "PTL", unfold=opening)
+            yield DraftStep(str(number), f"{scope.specification} => []{formula}", proof)
+        if formulas != list(self._candidate.proved):
+            link = f"{AND.join(formulas)} => {AND.join(self._candidate.proved)}"
+            yield DraftStep(str(len(formulas) + 2), link, self._prove_link())
 
     def write_induction(self) -> InductionLemmaNames:
         """The lemmas for the conjunction of the added types and the candidate.  All cells must be proved."""
@@ -251,7 +269,7 @@ def write_lemmas(builder: CellBuilder, omitted: Mapping[CellKey, str]) -> tuple[
     labels = builder.outline.labels
     initial, *actions = (_prove_column(builder, column, omitted) for column in range(len(labels)))
     steps = (action.as_step(labels[action.column]) for action in actions)
-    claim = CellProof(whole, (whole,), text.step)
+    claim = CellProof(whole, (whole,), text.step, builder.graph.layers)
     return (
         ModuleUnit("LEMMA", builder.initiation, initial.statement, initial.proof),
         ModuleUnit("LEMMA", builder.consecution, claim.statement, join_steps(steps, text.above_actions)),
@@ -275,7 +293,7 @@ def _list_cells(builder: CellBuilder, column: int, omitted: Mapping[CellKey, str
     graph, outline = builder.graph, builder.outline
     if (joined := CellKey(WHOLE, column)) in graph.proved:
         yield builder.build_cell(joined, graph.plans[joined])
-    for key in (CellKey(name, column) for name in graph.rows):
+    for key in (CellKey(name, column) for name in graph.asked):
         if lemma := omitted.get(key):
             cell = builder.state_cell(key, CellPlan(tuple(graph.rows)))
             if all(unit.name != lemma for unit in outline.own):

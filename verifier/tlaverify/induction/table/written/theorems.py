@@ -18,6 +18,7 @@ from tlaverify.check.proofs.module import ModuleUnit
 from tlaverify.check.session.certificate import Conjecture, audit_citations, certify_module
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.explain.counterexample.finite_search import as_formula
+from tlaverify.explain.layout import enumerated
 from tlaverify.induction.engine.effort import ALL_PASSES
 from tlaverify.induction.graph.attempts import MOST_PASSES
 from tlaverify.induction.graph.builder import CellBuilder
@@ -41,6 +42,7 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.language.semantics.scope import FactEntry
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.formula import implication
 
 _BATCH: Final = 8
@@ -48,7 +50,10 @@ _BATCH: Final = 8
 
 
 class _Theorem(Struct, frozen=True):
-    """``opened`` has the definitions that hide its rows, and ``goals`` the rows that it shows."""
+    """``opened`` has the definitions that hide its rows, and ``goals`` the rows that it shows.
+
+    shown  the conjuncts of its conclusion, without their primes and in canonical form.
+    """
 
     name: str
     level: Level
@@ -56,17 +61,20 @@ class _Theorem(Struct, frozen=True):
     rest: Term
     goals: tuple[str, ...]
     opened: tuple[str, ...]
+    shown: frozenset[Term]
 
 
 class UserTheorems:
     """The theorems of the specification's modules and of the proof file.
 
     unproved  the states of those that were considered, but are not proved.
+    tried     the names of those that an attempt at each cell has cited.
     """
 
     def __init__(self, builder: CellBuilder, trials: CellTrials, fixed: FixedCells) -> None:
         self._builder, self._graph, self._trials, self._fixed = builder, builder.graph, trials, fixed
         self._audited: set[str] = set()
+        self.tried: Final[dict[CellKey, set[str]]] = {}
         self._restated: dict[str, tuple[str, str] | None] = {}
         self.unproved: Final[dict[str, str]] = {}
 
@@ -82,6 +90,16 @@ class UserTheorems:
             hint = "move an ASSUME to the specification, and USE only theorems that are proved"
             message = f"no cell can be proved in {self._trials.path}: {objection}"
             raise DiagnosticError([Diagnostic("other-question", message, hints=(hint,))])
+
+    def describe_use(self, key: CellKey) -> str:
+        """Which theorems were tried for an open cell, and why the others were not.  It may be empty."""
+        tried = [theorem.name for theorem in self._theorems if theorem.name in self.tried.get(key, ())]
+        others = [t.name for t in self._theorems if t.name not in (*tried, *self.unproved)]
+        sentences = [f"it was tried with {enumerated(tried)}"] if tried else []
+        if others:
+            names = enumerated(others) if len(others) <= _BATCH else f"{len(others)} other theorems"
+            sentences.append(f"not tried, as they seem to be about other terms or actions: {names}")
+        return "; ".join(sentences)
 
     def _add_probe(self, cited: tuple[str, ...]) -> str:
         name = pick_unused_name("Cited", self._builder.scope.taken)
@@ -106,6 +124,7 @@ class UserTheorems:
         terms = self._builder.list_terms(key, plan)
         if (folding := self._choose_folding(terms, only_hard=only_hard)) is None:
             return None
+        self.tried.setdefault(key, set()).update(folding.lemmas)
         plan = replace(plan, facts=(), expanded=True)
         plain = self._builder.build_cell(key, plan).citations
         scope = self._builder.scope
@@ -133,7 +152,24 @@ class UserTheorems:
         for batch in batched(ranked, _BATCH, strict=False):
             if proved := self._keep_proved(batch):
                 near += proved
+                self.tried.setdefault(key, set()).update(theorem.name for theorem in proved)
                 yield from self._list_plans_with(key, near)
+
+    def cite_for_cases(self, key: CellKey) -> list[ByProof]:
+        """A proof by each theorem that concludes some conjuncts of the cell's row, in the cell's state."""
+        row = self._graph.rows[key.conjunct].formula
+        parts = {*map(canonical, (row, *conjuncts(unfold_head(row, self._system.own))))}
+        words = self._list_words(self._builder.list_terms(key, CellPlan()))
+        stating = [
+            theorem
+            for theorem in self._theorems
+            if (theorem.level is Level.ACTION) == (key.column != INIT)
+            and parts.issuperset(theorem.shown)
+            and words.issuperset(
+                s for s in symbols_in(theorem.rest) if s.level is Level.ACTION and s in self._system.own
+            )
+        ]
+        return [by(t.name, unfold=(*t.opened, key.conjunct)) for t in self._keep_proved(stating)]
 
     def _may_apply(self, theorem: _Theorem, words: Set[Symbol]) -> bool:
         """False for a theorem about other actions or other operators, even if it shares a variable."""
@@ -274,9 +310,17 @@ class UserTheorems:
         matches = {part: self._match_rows(part, opened) for part in hypotheses}
         rows = deduplicate(row for found in matches.values() if all(found) for row in found)
         rest = implication(tuple(part for part, found in matches.items() if not all(found)), formula)
-        shown = (without_prime(part) for part in conjuncts(formula))
+        shown = [inner for part in conjuncts(formula) for inner in conjuncts(without_prime(part))]
         goals = deduplicate(row for part in shown for row in self._match_rows(part, opened))
-        yield _Theorem(name, level, rows, rest=forall(bounds, rest), goals=goals, opened=deduplicate(opened))
+        yield _Theorem(
+            name,
+            level,
+            rows,
+            rest=forall(bounds, rest),
+            goals=goals,
+            opened=deduplicate(opened),
+            shown=frozenset(map(canonical, shown)),
+        )
 
     def _match_rows(self, formula: Term, opened: list[str]) -> list[str]:
         """The row of each conjunct, or an empty name.  The definitions that show this join ``opened``."""

@@ -1,0 +1,60 @@
+"""A table builds on the invariants that the module has proved, and on no others."""
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tlaverify.frontends.cli.start import run
+
+Ask = Callable[[str], Any]
+QUESTION = "Layers.tla -p Second"
+
+
+def edit(old: str, new: str) -> None:
+    text = Path("Layers.tla").read_text(encoding="utf-8")
+    assert old in text
+    Path("Layers.tla").write_text(text.replace(old, new, 1), encoding="utf-8")
+
+
+def test_the_verdict_names_the_layer_and_the_proof_cites_it(ask: Ask) -> None:
+    found = ask(f"{QUESTION} --write")
+    assert found["exit"] == 0 and "on top of First, which FirstHolds proves" in found["summary"]
+    check = ["check", found["written"], "--jobs", "1"]
+    assert run(check) == 0
+    edit("BY DEF First, Next", "OMITTED")
+    assert run(check) == 11
+
+
+def test_the_conjuncts_of_a_layer_get_no_cells(ask: Ask) -> None:
+    edit("====", "Both == First /\\ Second\n====")
+    found = ask("Layers.tla -p Both")
+    assert found["exit"] == 0 and [row["name"] for row in found["conjuncts"]] == ["Second"]
+
+
+def test_a_counterexample_satisfies_the_layer(ask: Ask) -> None:
+    edit("total >= 0", "total # 2")
+    found = ask(f"{QUESTION} -x")
+    (cell,) = (found["cells"][name] for name in found["false"])
+    assert found["exit"] == 10 and "step = -" not in cell["counterexample"]["text"]
+
+
+def test_an_invariant_is_no_layer_for_itself(ask: Ask) -> None:
+    found = ask("Layers.tla -p First")
+    assert found["exit"] == 0 and "on top of" not in found["summary"]
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("BY DEF First, Next", "OMITTED"),
+        pytest.param("step' = step + 1", "step' = step - 2", marks=pytest.mark.slow),
+        ("THEOREM FirstHolds == Spec =>", "THEOREM FirstHolds == Spec /\\ [](step > 0) =>"),
+    ],
+    ids=["unproved", "false", "conditional"],
+)
+def test_only_a_proved_invariant_is_assumed(ask: Ask, old: str, new: str) -> None:
+    edit(old, new)
+    found = ask(f"{QUESTION} -x")
+    assert found["exit"] == 10 and "on top of" not in found["summary"]

@@ -1,0 +1,115 @@
+"""Find the invariants that the module has proved already.  A table builds on them.
+
+The conjuncts of such a *layer* are rows without cells: every cell and every counterexample assumes them.
+The final theorem cites the layer's theorem, so the certificate checks that nothing rests on an open one.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+
+from msgspec import Struct
+
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.proofs.module import ModuleUnit, ProofModule
+from tlaverify.check.proofs.rename import words_in
+from tlaverify.check.session.certificate import audit_citations
+from tlaverify.induction.graph.trials import CellTrials, list_obligations
+from tlaverify.induction.problem.fresh_names import pick_unused_name
+from tlaverify.induction.table.conjuncts import split_candidate
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.reachable import reachable
+from tlaverify.kernel.term import Apply, Level, Symbol, Term, is_builtin
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts
+
+
+class Layer(Struct, frozen=True):
+    """The theorem ``Spec => []formula``.  ``opening`` has the temporal definitions in its premise."""
+
+    theorem: str
+    formula: Term
+    opening: tuple[Symbol, ...]
+
+
+def find_layers(
+    system: TransitionSystem, given: Sequence[tuple[str, Term]], trials: CellTrials, unproved: dict[str, str]
+) -> tuple[Layer, ...]:
+    """The proved layers below the candidate.  Raises KeyboardInterrupt.
+
+    unproved  the theorems that must not be used, with their states.  It gets those that turn out unproved.
+    """
+    layers: list[Layer] = []
+    for layer in _list_stated(system):
+        if layer.theorem not in unproved and _lie_below([*layers, layer], given, system):
+            if state := _audit(layer.theorem, system.module, trials):
+                unproved[layer.theorem] = state
+            else:
+                layers.append(layer)
+    return tuple(layers)
+
+
+def _list_stated(system: TransitionSystem) -> Iterator[Layer]:
+    """The named theorems with a proof, whose premises are a part of the specification."""
+    known = set(all_conjuncts(system.specification, system.own))
+    for name, (_, unit) in _list_theorems(system.module).items():
+        if unit.node.proof is None or name not in system.module.exports:
+            continue
+        with suppress(DiagnosticError):
+            claim = unit.statement
+            if not (isinstance(claim, Term) and is_builtin(claim, "=>") and is_builtin(claim.args[1], "[]")):
+                continue
+            premise = claim.args[0]
+            formula = claim.args[1].args[0]
+            is_invariant = level_of(formula, system.definitions) is Level.STATE
+            if is_invariant and known.issuperset(all_conjuncts(premise, system.own)):
+                used = symbols_in(premise, system.own)
+                yield Layer(name, formula, tuple(s for s in used if s.level is Level.TEMPORAL))
+
+
+def _lie_below(layers: Sequence[Layer], given: Sequence[tuple[str, Term]], system: TransitionSystem) -> bool:
+    """False if the last layer adds nothing, leaves nothing to check, or has a proof about the candidate."""
+
+    def list_rows(formulas: Sequence[tuple[str, Term]]) -> set[Term]:
+        return {conjunct.formula for conjunct in split_candidate(system, formulas).conjuncts}
+
+    *earlier, last = (list_rows([(layer.theorem, layer.formula)]) for layer in layers)
+    proved = last.union(*earlier)
+    if last <= set[Term]().union(*earlier):
+        return False
+    left = [formula for name, formula in given if not list_rows([(name, formula)]) <= proved]
+    names = {formula.op.name for formula in left if isinstance(formula, Apply) and formula.op in system.own}
+    return bool(left) and names.isdisjoint(_list_words(layers[-1].theorem, _list_theorems(system.module)))
+
+
+def _list_theorems(module: ModuleInfo) -> dict[str, tuple[ModuleInfo, TheoremUnit]]:
+    own = (
+        m
+        for m in (*module.imported, module)
+        if not m.library and m.name in (module.name, *module.all_extends)
+    )
+    return {unit.name: (one, unit) for one in own for unit in one.theorems if unit.name}
+
+
+def _list_words(theorem: str, theorems: Mapping[str, tuple[ModuleInfo, TheoremUnit]]) -> Iterator[str]:
+    """Those in the theorem and its proof, and in all theorems that it names."""
+
+    def list_own(word: str) -> Iterator[str]:
+        if word in theorems:
+            module, unit = theorems[word]
+            for number in range(unit.node.span.line, unit.node.span.end_line + 1):
+                yield from words_in(module.source.line(number))
+
+    yield from reachable([theorem], list_own)
+
+
+def _audit(theorem: str, module: ModuleInfo, trials: CellTrials) -> str:
+    """The state of the theorem, unless it is proved with all that it cites."""
+    trials.status(f"checking {theorem}")
+    probe = ModuleUnit("LEMMA", pick_unused_name("Cited", module.scope.names), "TRUE", ByProof((theorem,)))
+    snapshot = trials.read(ProofModule(trials.path.stem, (module.name,), (probe,)).text())
+    if snapshot.diagnostics:
+        return "not checked"
+    return next(iter(audit_citations(snapshot, list_obligations(snapshot), trials.prover).values()), "")
