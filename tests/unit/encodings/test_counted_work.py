@@ -13,7 +13,8 @@ from tlaverify.obligations.generate import obligations_of
 pytestmark = pytest.mark.mostly_slow(8)
 
 MANY = 30
-WHOLE = [s for s in STRATEGIES if s not in ("numeric", "sorted")]  # these decline most sequents
+DECLINING = ("numeric", "sorted", "typed-applied", "typed-paired")  # these decline most sequents
+WHOLE = [s for s in STRATEGIES if s not in DECLINING]
 
 Make = Callable[[str], Obligation]
 

@@ -238,7 +238,7 @@ from tlaverify.language.semantics.load import load_module
 program = load_module(Path(sys.argv[1]))
 linear, product, untyped = (o for t in obligations_of(program.main, program) for o in t.obligations)
 for s in STRATEGIES:
-    if s != "numeric":  # there is no quantifier
+    if s not in ("numeric", "typed-applied", "typed-paired"):  # there is no quantifier, and no lemma
         encode(linear, s)
 # the two arguments are one term, so that the negated goal is false by its form or by congruence
 (query,) = encode(product, "typed-def")
