@@ -34,8 +34,8 @@ from tlaverify.kernel.term import (
     is_builtin_of,
 )
 
-_CARDINALITY: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
-_FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
+CARDINALITY: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
+FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
 _MAX_SETS: Final = 8
 """State facts for at most this many sets, the goal's first.  Compare the first ``_MAX_COMPARED`` pairwise."""
 _MAX_COMPARED: Final = 5
@@ -70,7 +70,7 @@ def cardinality_facts(
     """
     hypotheses = (*known, *more)
     statements = (goal, *hypotheses)
-    finite = [h.args[0] for h in known if isinstance(h, Apply) and h.op == _FINITE]
+    finite = [h.args[0] for h in known if isinstance(h, Apply) and h.op == FINITE]
     if any(map(_measures_parts, statements)):
         for s in islice(dict.fromkeys(filter(_is_small, _stored(known))), _MAX_SETS):
             yield from _size_from_operands(s, finite, lemmas)
@@ -108,7 +108,7 @@ def cardinality_facts(
             wholes = [whole for whole in compared if _may_be_part(s, whole)]
             yield from (lemmas.instance("OverlappingSubsets", *s.args, whole) for whole in wholes)
     yield from islice(_changed_filters(measured, statements, lemmas), _MAX_CHANGE_FACTS)
-    if isinstance(goal, Apply) and goal.op == _FINITE:  # two finite sets may cover it
+    if isinstance(goal, Apply) and goal.op == FINITE:  # two finite sets may cover it
         for a, b in islice(combinations(finite, 2), _MAX_SUPERSETS):
             yield lemmas.instance("SizeOfUnion", a, b)
             yield lemmas.instance("SizeOfSubset", goal.args[0], builtin("\\cup", a, b))
@@ -161,7 +161,7 @@ def _size_from_operands(s: Term, finite: Sequence[Term], lemmas: Lemmas) -> Iter
 
 def _measures_parts(term: Term) -> bool:
     r"""Whether it measures each set inside a value, as in ``\A p \in pairs : Cardinality(p) = 2``."""
-    sets = (t.args[0] for t in subterms(term) if isinstance(t, Apply) and t.op in (_CARDINALITY, _FINITE))
+    sets = (t.args[0] for t in subterms(term) if isinstance(t, Apply) and t.op in (CARDINALITY, FINITE))
     return any(s.free and not _is_constructed(s) for s in sets)
 
 
@@ -194,7 +194,7 @@ def _is_finite_by_form(s: Term) -> bool:
 
 
 def derive_size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
-    """Facts that give the size and the finiteness of a closed set from those of its parts."""
+    """Facts that give the size and the finiteness of a set from those of its parts."""
     for part in _parts(s):
         yield from derive_size(part, lemmas)
     yield from _size(s, lemmas)
@@ -226,7 +226,7 @@ def _small_sizes(term: Term) -> Iterator[int]:
     """Yield 1 or 2 for each comparison of a cardinality with that number."""
     for t in subterms(term):
         args = t.args if is_builtin_of(t, ("=", "<", "<=")) else ()
-        if any(isinstance(a, Apply) and a.op == _CARDINALITY for a in args):
+        if any(isinstance(a, Apply) and a.op == CARDINALITY for a in args):
             yield from (n for n in (1, 2) if Num(n) in args)
 
 
@@ -240,7 +240,7 @@ def _measured(term: Term, entered: tuple[Bind, ...] = ()) -> Iterator[Term]:
     for t in subterms(term):
         if not isinstance(t, Apply):
             continue
-        if t.op in (_CARDINALITY, _FINITE) and not t.free:
+        if t.op in (CARDINALITY, FINITE) and not t.free:
             yield t.args[0]
         elif is_builtin(t, "\\in") and not t.args[0].free and isinstance(t.args[1], Bind):
             family = t.args[1]
@@ -267,7 +267,8 @@ def _size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
     if isinstance(s, Bind):
         yield from _size_of_comprehension(s, lemmas)
     elif is_builtin(s, "{}"):
-        yield _size_of_list(s.args, lemmas)
+        if not s.free:  # the kernel extends only closed enumerations
+            yield _size_of_list(s.args, lemmas)
     elif _adds_or_removes_one(s):
         rest, one = s.args
         name = "AddElement" if s.op.name == "\\cup" else "RemoveElement"

@@ -18,7 +18,7 @@ from msgspec import Struct
 from tlaverify.encodings.instances import spell_like
 from tlaverify.encodings.lemmas import Lemmas, expand_definitions, read_statements
 from tlaverify.encodings.patterns import Aliases, Head, match_trigger, read_head
-from tlaverify.kernel import rules
+from tlaverify.encodings.sites import Site, generalise, list_sites
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind, open_let
 from tlaverify.kernel.declarations import declared_in
 from tlaverify.kernel.instantiation import NotInstantiable
@@ -60,19 +60,12 @@ class _Law(Struct, frozen=True):
     trigger: Term
 
 
-class _Site(Struct, frozen=True):
-    """A term of the sequent, and the variables of the binders around it, outermost first."""
-
-    term: Term
-    bounds: tuple[Bound, ...] = ()
-
-
 def instantiate_laws(laws: LawSet, known: Sequence[Term], goal: Term, lemmas: Lemmas) -> list[Fact]:
     """Closed instances that follow from ``lemmas.stated``.  Those of inner terms come first."""
     statements = (goal, *known)
     notation = lemmas.notation
     if laws.operators.isdisjoint(notation.operators) and all(
-        laws.operators.isdisjoint(_list_operators(statement)) for statement in statements
+        laws.operators.isdisjoint(list_operators(statement)) for statement in statements
     ):
         return []
     chooser = _Chooser(laws, known, lemmas)
@@ -94,7 +87,7 @@ class _Chooser:
             if isinstance(call, Lambda) and read_head(call.body) in self._laws
         }
         self._heads: set[Head] = {*self._laws, *self._calls}
-        self._visited: set[Term] = set()
+        self._visited: set[Site] = set()
         self._stated: set[Term] = set()
 
     def visit(self, formula: Term, generations: int) -> None:
@@ -102,8 +95,8 @@ class _Chooser:
         for site in self._list_sites(formula):
             if len(self._stated) >= self._set.most:
                 return
-            if site.term not in self._visited:
-                self._visited.add(site.term)
+            if site not in self._visited:
+                self._visited.add(site)
                 for fact in self._instantiate_at(site):
                     self._add(fact, generations)
 
@@ -117,15 +110,15 @@ class _Chooser:
             self.visit(fact.term, generations - 1)
         self.facts.append(fact)
 
-    def _list_sites(self, formula: Term) -> list[_Site]:
+    def _list_sites(self, formula: Term) -> list[Site]:
         if self._heads.isdisjoint(_list_heads(formula)):
             return []
         found = [term for term in subterms(formula) if read_head(term) in self._heads]
         if self._set.is_open and any(term.free for term in found):
-            return list(_open_sites(formula, self._heads, ()))
-        return [_Site(term) for term in reversed(found) if not term.free]
+            return list(list_sites(formula, lambda term: read_head(term) in self._heads))
+        return [Site(term) for term in reversed(found) if not term.free]
 
-    def _instantiate_at(self, site: _Site) -> Iterator[Fact]:
+    def _instantiate_at(self, site: Site) -> Iterator[Fact]:
         term = site.term
         if isinstance(term, Apply) and term.op in self._calls:
             term = beta(self._calls[term.op], term.args)
@@ -134,30 +127,7 @@ class _Chooser:
                 values = [found.get(variable) or _make_arbitrary(variable) for variable in law.variables]
                 with suppress(NotInstantiable):
                     fact = self._lemmas.instantiate_law(self._set.module, law.name, values)
-                    yield _generalise(_spell_premise(fact, term), site.bounds)
-
-
-def _open_sites(term: Term, heads: Container[Head], bounds: tuple[Bound, ...]) -> Iterator[_Site]:
-    """The subterms with these heads, inner ones first."""
-    if isinstance(term, Bind):
-        for domain in term.domains:
-            yield from _open_sites(domain, heads, bounds)
-        if any(read_head(part) in heads for part in subterms(term.body)):
-            own, body = open_bind(term)
-            yield from _open_sites(body, heads, (*bounds, *own))
-    else:
-        for part in children(term):
-            yield from _open_sites(part, heads, bounds)
-    if read_head(term) in heads:
-        yield _Site(term, bounds)
-
-
-def _generalise(fact: Fact, bounds: Sequence[Bound]) -> Fact:
-    """A domain gives its variable a type and a trigger.  An image gives neither, so it is left out."""
-    for bound in reversed(bounds):
-        if bound.symbol in fact.term.free:
-            fact = rules.generalise(fact, (Bound(bound.symbol, None) if is_image(bound.domain) else bound,))
-    return fact
+                    yield generalise(_spell_premise(fact, term), site.bounds)
 
 
 def _spell_premise(fact: Fact, term: Term) -> Fact:
@@ -194,6 +164,7 @@ def _list_heads(formula: Term) -> frozenset[Head]:
 
 
 @lru_cache(4096)
-def _list_operators(formula: Term) -> frozenset[str]:
+def list_operators(formula: Term) -> frozenset[str]:
+    """The names of its operators and binders."""
     heads = _list_heads(formula)
     return frozenset(h.name if isinstance(h, Symbol) else h.value for h in heads if not isinstance(h, type))

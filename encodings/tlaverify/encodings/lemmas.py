@@ -24,7 +24,7 @@ from tlaverify.obligations.recursion import with_known_forms
 from tlaverify.obligations.temporal.local import local_formula
 lazy from tlaverify.language.semantics.load import KnownModules, load_module
 
-_MODULES: Final = "ImplicitLemmas", "ImplicitSums"
+_MODULES: Final = "ImplicitLemmas", "ImplicitSums", "ImplicitBagSums"
 """The modules whose lemmas have no triggers, and are asked for by name."""
 
 
@@ -39,15 +39,16 @@ class Lemmas:
         self.notation: Final = notation or Wording()
 
     def instance(self, name: str, *values: Term) -> Fact:
-        """A lemma with closed first-order values for its NEW symbols, in order.  Its operators come first."""
+        """A lemma with first-order values for its NEW symbols, in order.  Its operators come first.
+
+        The values may have fresh free variables.
+        """
         module = next(module for module in _MODULES if name in read_statements(module))
         operators = tuple(v for v in values if isinstance(v, Lambda))
-        formula = _formula(module, name, operators)
-        self.stated.add(formula)
-        return _instantiate(formula, values[len(operators) :])
+        return self._state(_formula(module, name, operators), operators, values)
 
     def instantiate_law(self, module: str, name: str, values: Sequence[Term]) -> Fact:
-        """Like ``instance``, in the sequent's notation.  The values may have fresh free variables.
+        """Like ``instance``, in the sequent's notation.
 
         Raises NotInstantiable, also if the instance has no first-order form in that notation.
         """
@@ -56,6 +57,9 @@ class Lemmas:
         formula = with_known_forms(_expanded_formula(module, name, operators, visible), self.notation.forms)
         if any(isinstance(part, Lambda | Let) for part in subterms(formula)):
             raise NotInstantiable(f"`{name}` has no first-order form here")
+        return self._state(formula, operators, values)
+
+    def _state(self, formula: Term, operators: tuple[Term, ...], values: Sequence[Term]) -> Fact:
         self.stated.add(formula)
         return _instantiate(formula, (*map(ref, _list_variables(operators)), *values[len(operators) :]))
 

@@ -139,7 +139,7 @@ def split(
             continue
         for s2, g in _goals(s, left) if how.by_conjunct else [(s, left)]:
             lemmas = Lemmas(notation)
-            _add_recursion(s2, g, recursive, lemmas, unfolds=unfolds, has_laws=how.laws)
+            _add_recursion(s2, g, recursive, lemmas, how, unfolds=unfolds)
             if how.instances:
                 last = _elaborate(s2, g, how, lemmas)
             else:
@@ -161,9 +161,9 @@ def _add_recursion(
     goal: Term,
     recursive: Sequence[Unfolding],
     lemmas: Lemmas,
+    how: Splitting,
     *,
     unfolds: bool,
-    has_laws: bool,
 ) -> None:
     """Add the equations of recursive definitions for the terms of the sequent, and their laws."""
     given = state.hypotheses
@@ -172,8 +172,8 @@ def _add_recursion(
         if unfolds and (facts := unfolded(unfolding, given, goal)):
             state.assume(unfolding.under(facts))
             laws += sequence_facts(unfolding, facts, lemmas)
-    if has_laws:
-        laws += sum_facts(recursive, given, goal, lemmas)
+    if how.laws:
+        laws += sum_facts(recursive, given, goal, lemmas, has_counts=how.sizes)
         laws += (fact for own in (SELECTIONS, BAGS) for fact in instantiate_laws(own, given, goal, lemmas))
     equations = [unfolding.equation for unfolding in recursive]
     for fact in laws:

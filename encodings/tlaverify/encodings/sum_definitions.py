@@ -8,19 +8,23 @@ the premise that the definition agrees with the guess, and the solver proves tha
 """
 
 from collections.abc import Mapping
+from typing import Final, TypeGuard
 
 from msgspec import Struct
 
+from tlaverify.encodings.cardinality import CARDINALITY
 from tlaverify.encodings.folds import ELEMENT, Fold, find_summand, read_fold
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import match
 from tlaverify.kernel import rules
-from tlaverify.kernel.binders import fresh, lambda_, open_bind
+from tlaverify.kernel.binders import forall, free_variables, fresh, lambda_, open_bind
 from tlaverify.kernel.rewrite import children, substitute, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import (
+    Apply,
     Bind,
     Bound,
+    Kind,
     Lambda,
     Num,
     Symbol,
@@ -32,25 +36,63 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.obligations.recursion import Unfolding
 
+TRUE: Final = builtin("TRUE")
+_LEMMAS_BY_SIZE: Final = {
+    CARDINALITY: "SetSizeIsSum",
+    Symbol("BagCardinality", Kind.DEFINED, 1, scope="Bags"): "BagSizeIsSum",
+}
 
-class Sum(Struct, frozen=True):
-    r"""``fact`` is ``IsSum(call, base, [i \in indices |-> summand(i)], indices)``.
 
-    It has two kinds of hypotheses besides valid formulas:
+class Sum(Struct, frozen=True, eq=False):
+    r"""``fact`` is ``link => (condition => IsSum(call, base, [i \in indices |-> summand(i)], indices))``.
 
-    link       that the recursion ends, and that it adds up these summands.
+    link       that the recursion adds up these summands.
     condition  that the collection is finite, and that its summands are integers.
+    ends       that the recursion ends.  It is the only hypothesis of the fact that may be false.
     """
 
     call: Term
     base: Term
     summand: Lambda
     indices: Term
-    collection: Term
     is_over_set: bool
     fact: Fact
-    link: tuple[Term, Term]
+    link: Term
     condition: Term
+    ends: Term
+
+    @property
+    def is_count(self) -> bool:
+        return isinstance(self.call, Apply) and self.call.op == CARDINALITY
+
+
+def _read_fact(fact: Fact, ends: Term, *, is_over_set: bool) -> Sum:
+    link, conditional = children(fact.term)
+    condition, conclusion = children(conditional)
+    call, base, function, indices = children(conclusion)
+    assert isinstance(function, Bind)
+    (index,), summand = open_bind(function)
+    return Sum(
+        call,
+        base,
+        lambda_([index.symbol], summand),
+        indices,
+        is_over_set=is_over_set,
+        fact=fact,
+        link=link,
+        condition=condition,
+        ends=ends,
+    )
+
+
+def is_size(term: Term) -> TypeGuard[Apply]:
+    """Whether it is the size of a set or a bag, which needs no definition to be a sum."""
+    return isinstance(term, Apply) and term.op in _LEMMAS_BY_SIZE
+
+
+def derive_size_as_sum(size: Apply, lemmas: Lemmas) -> Sum:
+    lemma = lemmas.instance(_LEMMAS_BY_SIZE[size.op], *size.args)
+    return _read_fact(rules.imply(TRUE, lemma), TRUE, is_over_set=True)
 
 
 class SumDefinition(Struct, frozen=True):
@@ -122,30 +164,19 @@ class SumDefinition(Struct, frozen=True):
 
     def derive_sum(self, values: Mapping[Symbol, Term], lemmas: Lemmas) -> Sum:
         linked = self.instantiate_lemma(values, lemmas)
-        link, conditional = children(linked.term)
-        condition, conclusion = children(conditional)
-        fact = apply_lemma(linked, rules.assume(link), rules.assume(condition))
-        call, base, function, indices = children(conclusion)
-        assert isinstance(function, Bind)
-        (index,), summand = open_bind(function)
-        return Sum(
-            call,
-            base,
-            lambda_([index.symbol], summand),
-            indices,
-            collection=values[self.fold.collection],
-            is_over_set=self.fold.removal.over == "set",
-            fact=fact,
-            link=(self.unfolding.termination_condition, link),
-            condition=condition,
-        )
+        is_over_set = self.fold.removal.over == "set"
+        return _read_fact(linked, self.unfolding.termination_condition, is_over_set=is_over_set)
 
 
 def apply_lemma(lemma: Fact, *premises: Fact) -> Fact:
     """Modus ponens, for premises whose bound variables may have other names than in the lemma."""
     for premise in premises:
         wanted, _ = children(lemma.term)
-        lemma = rules.modus_ponens(lemma, rules.rewrite(premise, [rules.renaming(premise.term, wanted)]))
+        # The kernel renames only in closed formulas.
+        bounds = [Bound(variable, None) for variable in free_variables(wanted)]
+        closed = rules.generalise(premise, bounds)
+        renamed = rules.rewrite(closed, [rules.renaming(closed.term, forall(bounds, wanted))])
+        lemma = rules.modus_ponens(lemma, rules.instantiate(renamed, [ref(b.symbol) for b in bounds]))
     return lemma
 
 

@@ -1,53 +1,76 @@
-r"""Facts about the finite sums in a sequent.
+r"""Facts about the finite sums in a sequent.  The sizes of sets and bags are sums, too.
 
 Before: ``Sum(f, S)``, ``Sum(f', S)`` and ``f' = [f EXCEPT ![x] = e]`` occur in the sequent.
 After:  ``Sum(f', S) + f[x] = Sum(f, S) + f'[x]`` is added, under the premise that f and f' agree elsewhere.
 
-Each law is an instance of a theorem of ImplicitSums.  Only closed terms get laws, so a sum under a quantifier
-needs an instance first, or the same call in the other state.
+Each law is an instance of a theorem of ImplicitSums.  Most relate two or three sums, so they have no trigger.
+A sum inside a summand gets its laws for all indices, and again for each index at which the outer sum changes.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from itertools import combinations, islice
+from itertools import combinations, cycle, islice, permutations
 from typing import Final
 
-from tlaverify.encodings.cardinality import derive_size
+from tlaverify.encodings.cardinality import CARDINALITY, FINITE, derive_size
+from tlaverify.encodings.changes import Changes, list_places
 from tlaverify.encodings.instances import list_closed_calls
+from tlaverify.encodings.laws import list_operators
 from tlaverify.encodings.lemmas import Lemmas
-from tlaverify.encodings.sum_definitions import Sum, SumDefinition, apply_lemma, read_sum
+from tlaverify.encodings.patterns import Aliases
+from tlaverify.encodings.sites import Site, add_bound, generalise, list_sites
+from tlaverify.encodings.sum_definitions import (
+    TRUE,
+    Sum,
+    SumDefinition,
+    apply_lemma,
+    derive_size_as_sum,
+    is_size,
+    read_sum,
+)
 from tlaverify.kernel import rules
 from tlaverify.kernel.instantiation import NotInstantiable
-from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.rewrite import all_subterms, canonical, children, replace_terms, subterms
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.rewrite import beta, canonical, children, replace_terms, substitute, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_function
-from tlaverify.kernel.term import Apply, Kind, Num, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.obligations.recursion import Unfolding
 
 _MAX_SUMS: Final = 10
-"""State laws for at most this many sums, the goal's first.  Each gives the solver premises to prove."""
+"""Compare at most this many sums, the goal's first.  Each gives the solver premises to prove."""
+_MAX_LAWS: Final = 64
+"""No further inner sums get laws after this many."""
 _MAX_PAIRS: Final = 12
 _MAX_TRIPLES: Final = 6
-_MAX_PLACES: Final = 3
-"""Two sums get a law for each two of the places where they may differ."""
+_MAX_COUNTS: Final = 4
+"""The counts outside of sums that are compared with those before the step."""
+_PLACES: Final = 3
+"""SumChanged has this many places at which two sums may differ."""
 
 
 def sum_facts(
-    recursive: Sequence[Unfolding], known: Sequence[Term], goal: Term, lemmas: Lemmas
+    recursive: Sequence[Unfolding], known: Sequence[Term], goal: Term, lemmas: Lemmas, *, has_counts: bool
 ) -> Iterator[Fact]:
-    """Facts that follow from the lemmas and from the ``equation`` of each recursive definition."""
-    statements = (goal, *known)
+    """Facts that follow from the lemmas and from the ``equation`` of each recursive definition.
+
+    has_counts  whether the size of a set gets laws also outside of other sums.
+    """
     definitions = [definition for unfolding in recursive if (definition := read_sum(unfolding))]
     adding = [definition for definition in definitions if not definition.unites]
     # The kernel may refuse an operator that chooses its element by the state.
     with suppress(NotInstantiable):
-        if adding and (sums := _find_sums(adding, statements, lemmas)):
-            yield from _relate_sums(sums, statements, lemmas)
+        if adding or has_sizes((goal, *known), has_counts=has_counts):
+            yield from _Chooser(adding, known, goal, lemmas).list_facts(has_counts=has_counts)
     for definition in definitions:
         if definition.unites:
             with suppress(NotInstantiable):
-                yield from _list_union_members(definition, statements, lemmas)
+                yield from _list_union_members(definition, (goal, *known), lemmas)
+
+
+def has_sizes(statements: Sequence[Term], *, has_counts: bool) -> bool:
+    operators = frozenset[str]().union(*map(list_operators, statements))
+    return "BagCardinality" in operators or (has_counts and {"Cardinality", "'"} <= operators)
 
 
 def _list_union_members(
@@ -66,47 +89,224 @@ def _list_union_members(
         )
 
 
-def _relate_sums(sums: Sequence[Sum], statements: Sequence[Term], lemmas: Lemmas) -> Iterator[Fact]:
-    laws = []
+class _Chooser:
+    def __init__(
+        self, definitions: Sequence[SumDefinition], known: Sequence[Term], goal: Term, lemmas: Lemmas
+    ) -> None:
+        self._definitions = definitions
+        self._known = known
+        self._goal = goal
+        self._lemmas = lemmas
+        self._aliases = Aliases(known)
+        self._calls = list_closed_calls((goal, *known))
+        self._sums: dict[Term, Sum] = {}
+        self._finiteness: list[Fact] = []
+        self._laws: list[Fact] = []
+        self._related: set[frozenset[Sum]] = set()
+
+    def list_facts(self, *, has_counts: bool) -> Iterator[Fact]:
+        """The hypotheses have their open sums mostly in lemmas and in the axioms of definitions."""
+        sites = [Site(call) for call in self._calls if self._is_sum(call)]
+        sites += (site for site in list_sites(self._goal, self._is_sum, is_deep=False) if site.term.free)
+        self._relate(site for site in sites if not _is_count(site.term))
+        if has_counts:
+            for site in islice(filter(self._is_changed_count, sites), _MAX_COUNTS):
+                self._relate([site])
+        yield from self._finiteness
+        if self._laws:
+            # Many sums share a link, so the solver proves each once, for all laws.
+            fact = rules.conjoin(*self._laws)
+            links = dict.fromkeys(link for one in self._sums.values() for link in (one.ends, one.link))
+            for link in reversed(links):
+                fact = rules.imply(link, fact) if link in fact.hypotheses else fact
+            yield fact
+
+    def _is_sum(self, term: Term) -> bool:
+        return is_size(term) or any(definition.match(term) is not None for definition in self._definitions)
+
+    def _is_changed_count(self, site: Site) -> bool:
+        """``cardinality`` knows the sizes of variables, and compares two closed sets that differ by one."""
+        before = _remove_primes(site.term)
+        (counted,) = children(site.term) if _is_count(site.term) else (None,)
+        if counted is None or before == site.term or is_builtin(counted, "'"):
+            return False
+        pair = [Changes(None, one, self._aliases) for one in (counted, *children(before))]
+        places = list_places(pair, (), site.term.free)
+        return len(places) > (before in self._calls) or any(map(self._is_sum, subterms(counted)))
+
+    def _relate(self, sites: Iterable[Site]) -> None:
+        """State the laws of sums that may be related, after those of the sums inside them."""
+        if len(self._laws) >= _MAX_LAWS:
+            return
+        sums = self._find_sums(sites)
+        changes = {one: Changes(one.summand, one.indices, self._aliases) for one in sums}
+        pairs = islice((pair for pair in combinations(sums, 2) if _are_related(*pair)), _MAX_PAIRS)
+        places = {pair: self._choose_places(pair, changes) for pair in pairs}
+
+        inner = [(site, len(bounds)) for one, bounds in sums.items() for site in self._list_inner(one, bounds)]
+        if inner:
+            self._relate(site for site, _ in inner)
+            for place in dict.fromkeys(place for own in places.values() for place in own):
+                self._relate(_fix_index(site, depth, place) for site, depth in inner)
+
+        for one, bounds in sums.items():
+            if self._is_new(one):
+                self._bound_sum(one, bounds)
+        for pair, own in places.items():
+            if self._is_new(*pair):
+                self._compare_sums(pair, own, changes, max((sums[one] for one in pair), key=len))
+        for three, name, more in islice(self._list_divisions(sums, changes), _MAX_TRIPLES):
+            if self._is_new(*three):
+                self._state([(name, three, more)], sums[three[-1]])
+
+    def _is_new(self, *sums: Sum) -> bool:
+        count = len(self._related)
+        self._related.add(frozenset(sums))
+        return len(self._related) > count
+
+    def _find_sums(self, sites: Iterable[Site]) -> dict[Sum, tuple[Bound, ...]]:
+        """The sums at the sites, and those from which a step or an operator has made them."""
+        found: dict[Sum, tuple[Bound, ...]] = {}
+        todo = list(sites)
+        for site in todo:  # grows during the iteration
+            if len(found) == _MAX_SUMS:
+                break
+            one = self._derive_sum(site.term)
+            if one is not None and one not in found:
+                found[one] = site.bounds if site.term.free else ()
+                todo += (Site(term, site.bounds) for term in self._list_origins(one, site.term))
+        return found
+
+    def _derive_sum(self, term: Term) -> Sum | None:
+        key = canonical(term)
+        if key not in self._sums:
+            if is_size(term):
+                self._sums[key] = derive_size_as_sum(term, self._lemmas)
+            for definition in self._definitions:
+                if (values := definition.match(term)) is not None:
+                    self._sums[key] = definition.derive_sum(values, self._lemmas)
+                    break
+        return self._sums.get(key)
+
+    def _list_origins(self, one: Sum, call: Term) -> Iterator[Term]:
+        for definition in self._definitions:
+            if (values := definition.match(call)) is not None:
+                parts = _list_subsets(values[definition.fold.collection])
+                yield from (definition.apply_to(values, part) for part in parts)
+                yield from _list_twin_calls(call, definition, self._definitions)
+        yield _remove_primes(call)
+        if not one.is_count:  # ImplicitCounts has its laws for sequences
+            for sequence, form in Changes(one.summand, one.indices, self._aliases).sequences:
+                if sequence.free <= form.free:  # otherwise the form is a guess for one index
+                    yield from (replace_terms(call, {sequence: part}) for part in _list_operands(form))
+
+    def _list_inner(self, one: Sum, bounds: tuple[Bound, ...]) -> Iterator[Site]:
+        yield from list_sites(one.indices, self._is_sum, bounds, is_deep=False)
+        inner = add_bound(bounds, one.indices)
+        yield from list_sites(beta(one.summand, (ref(inner[-1].symbol),)), self._is_sum, inner, is_deep=False)
+
+    def _choose_places(self, pair: Sequence[Sum], changes: dict[Sum, Changes]) -> list[Term]:
+        variables = pair[0].call.free | pair[1].call.free
+        return list_places([changes[one] for one in pair], self._known, variables)[:_PLACES]
+
+    def _bound_sum(self, one: Sum, bounds: tuple[Bound, ...]) -> None:
+        constants = [] if one.is_count else _list_constant_summands(one, self._calls)
+        if (one.is_over_set or constants) and Apply(FINITE, (one.indices,)) not in self._known:
+            facts = [*derive_size(one.indices, self._lemmas)]
+            facts.append(self._lemmas.instance("FiniteIfCovered", one.indices))
+            self._finiteness += (generalise(fact, bounds) for fact in facts)
+        elif constants:
+            self._finiteness += derive_size(one.indices, self._lemmas)
+        self._state([("SumBounds", [one], ()), *(("SumOfEquals", [one], [c]) for c in constants)], bounds)
+
+    def _compare_sums(
+        self, pair: Sequence[Sum], places: Sequence[Term], changes: dict[Sum, Changes], bounds: tuple[Bound, ...]
+    ) -> None:
+        places = [*islice(cycle(places or [Num(0)]), _PLACES)]
+        laws: list[_Law] = [("SumChanged", pair, places)]
+        for one, other in permutations(pair):
+            laws.append(("SumDominated", (one, other), ()))
+            if not one.is_count:
+                rests = changes[one].list_rests(changes[other])
+                laws += (("SumShifted", (one, other), [builtin("Len", rest)]) for rest in rests)
+            if one.is_over_set and one.indices != other.indices:
+                fact = self._lemmas.instance("FiniteIfExtended", one.indices, other.indices, *places)
+                self._finiteness.append(generalise(fact, bounds))
+        self._state(laws, bounds)
+
+    def _list_divisions(
+        self, sums: Iterable[Sum], changes: dict[Sum, Changes]
+    ) -> Iterator[tuple[Sequence[Sum], str, Sequence[Term]]]:
+        """Two sums and a third that may consist of them, with the law and its further values."""
+        for whole in (one for one in sums if not one.is_count):
+            for sequence, form in changes[whole].sequences:
+                calls = (replace_terms(whole.call, {sequence: part}) for part in form.args)
+                halves = [*filter(None, (self._sums.get(canonical(call)) for call in calls))]
+                if is_builtin(form, "\\o") and len(halves) == 2 and whole not in halves:
+                    lengths = [builtin("Len", part) for part in (*form.args, sequence)]
+                    yield [*halves, whole], "SumConcatenated", lengths
+            if whole.is_over_set:
+                summand = canonical(whole.summand)
+                alike = (one for one in sums if one is not whole and canonical(one.summand) == summand)
+                yield from (([*parts, whole], "SumDivided", ()) for parts in combinations(alike, 2))
+
+    def _state(self, laws: Sequence[_Law], bounds: Sequence[Bound]) -> None:
+        """Add laws about the same sums, under the conditions of these."""
+        _, sums, _ = laws[0]
+        lemmas = [(_instantiate_law(law, self._lemmas), law[1]) for law in laws]
+        if any(lemma.term.free for lemma, _ in lemmas):
+            fact = rules.conjoin(*(_chain_premises(lemma, own, self._lemmas) for lemma, own in lemmas))
+            self._laws.append(generalise(fact, bounds))
+            return
+        fact = rules.conjoin(*(apply_lemma(lemma, *map(_assume_premises, own)) for lemma, own in lemmas))
+        for one in reversed(sums):
+            fact = rules.imply(one.condition, fact)
+        self._laws.append(fact)
+
+
+type _Law = tuple[str, Sequence[Sum], Sequence[Term]]
+
+
+def _instantiate_law(law: _Law, lemmas: Lemmas) -> Fact:
+    name, sums, more = law
+    values = (term for one in sums for term in (one.call, one.base, one.indices))
+    return lemmas.instance(name, *(one.summand for one in sums), *values, *more)
+
+
+def _assume_premises(one: Sum) -> Fact:
+    return apply_lemma(one.fact, rules.assume(one.link), rules.assume(one.condition))
+
+
+def _chain_premises(lemma: Fact, sums: Sequence[Sum], lemmas: Lemmas) -> Fact:
+    """The lemma with the link and the condition of each sum in place of its IsSum."""
+    fact = rules.imply(TRUE, lemma)
     for one in sums:
-        constants = _list_constant_summands(one, statements)
-        if one.is_over_set or constants:
-            yield from derive_size(one.indices, lemmas)
-        own = [_state_law("SumOfEquals", [one], lemmas, constant) for constant in constants]
-        laws.append(_add_conditions([one], _state_law("SumBounds", [one], lemmas), *own))
-
-    related = (pair for pair in combinations(sums, 2) if _are_related(*pair))
-    for pair in islice(related, _MAX_PAIRS):
-        places = _list_places(pair, statements)
-        own = [_state_law("SumChanged", pair, lemmas, *two) for two in combinations(places, 2)]
-        own += (_state_law("SumDominated", ordered, lemmas) for ordered in (pair, pair[::-1]))
-        laws.append(_add_conditions(pair, *own))
-    laws += islice(_divide(sums, lemmas), _MAX_TRIPLES)
-
-    # Many sums share a link, so the solver proves each once, for all laws.
-    fact = rules.conjoin(*laws)
-    for link in reversed(dict.fromkeys(premise for one in sums for premise in one.link)):
-        fact = rules.imply(link, fact)
-    yield fact
+        premises, rest = children(fact.term)
+        fact = apply_lemma(lemmas.instance("Chained", one.link, one.condition, *_swap(premises, rest)), one.fact, fact)
+    return fact
 
 
-def _find_sums(definitions: Sequence[SumDefinition], statements: Sequence[Term], lemmas: Lemmas) -> list[Sum]:
-    """The sums in the statements, and those from which a step or an operator has made them."""
-    found: dict[Term, Sum] = {}
-    terms: list[Term] = [*list_closed_calls(statements)]
-    for term in terms:  # grows during the iteration
-        for definition in definitions:
-            values = definition.match(term)
-            if values is None or canonical(term) in found or len(found) == _MAX_SUMS:
-                continue
-            found[canonical(term)] = definition.derive_sum(values, lemmas)
-            terms += (
-                definition.apply_to(values, part) for part in _list_parts(values[definition.fold.collection])
-            )
-            primed = (part for part in subterms(term) if is_builtin(part, "'"))
-            terms.append(replace_terms(term, {part: part.args[0] for part in primed}))
-            terms += _list_twin_calls(term, definition, definitions)
-    return list(found.values())
+def _swap(premises: Term, rest: Term) -> tuple[Term, ...]:
+    is_sum, law = children(rest)
+    return is_sum, premises, law
+
+
+def _is_count(term: Term) -> bool:
+    return isinstance(term, Apply) and term.op == CARDINALITY
+
+
+def _remove_primes(term: Term) -> Term:
+    return replace_terms(term, {part: part.args[0] for part in subterms(term) if is_builtin(part, "'")})
+
+
+def _fix_index(site: Site, depth: int, place: Term) -> Site:
+    """The inner sum at one index of the outer sum, which has ``depth`` variables around it."""
+    index = next((bound.symbol for bound in site.bounds[depth:] if bound.symbol in site.term.free), None)
+    if index is None:
+        return site
+    values = {index: place}
+    bounds = (Bound(b.symbol, b.domain and substitute(b.domain, values)) for b in site.bounds)
+    return Site(substitute(site.term, values), tuple(bounds))
 
 
 def _list_twin_calls(call: Term, own: SumDefinition, definitions: Sequence[SumDefinition]) -> Iterator[Term]:
@@ -122,89 +322,30 @@ def _list_twin_calls(call: Term, own: SumDefinition, definitions: Sequence[SumDe
             yield Apply(pattern.op, arguments)
 
 
-def _list_parts(collection: Term) -> Sequence[Term]:
+def _list_subsets(collection: Term) -> Sequence[Term]:
     if is_builtin(collection, "{}") and collection.args:
         return [builtin("{}", *collection.args[:-1])]
-    if is_builtin_of(collection, ("Append", "\\")) or _list_single_elements(collection):
-        return list(children(collection))[:1]
-    return collection.args if is_builtin_of(collection, ("\\o", "\\cup")) else ()
+    if not is_builtin_of(collection, ("\\", "\\cup")):
+        return ()
+    first, second = collection.args
+    return [first] if is_builtin(collection, "\\") or is_builtin(second, "{}") else [first, second]
 
 
-def _list_single_elements(term: Term) -> Sequence[Term]:
-    r"""The elements in ``S \cup {x}`` and ``S \ {x, y}``."""
-    if is_builtin_of(term, ("\\cup", "\\")) and is_builtin(term.args[1], "{}"):
-        return term.args[1].args
-    return ()
+def _list_operands(sequence: Apply) -> Sequence[Term]:
+    return sequence.args if is_builtin(sequence, "\\o") else sequence.args[:1]
 
 
-def _list_constant_summands(one: Sum, statements: Sequence[Term]) -> list[Term]:
+def _list_constant_summands(one: Sum, calls: Iterable[Apply]) -> list[Term]:
     r"""The values c of the functions ``[x \in S |-> c]`` that the summand reads, as in an initial state."""
     read = list(subterms(one.summand))
-    read += (h.args[1] for h in list_closed_calls(statements) if is_builtin(h, "=") and h.args[0] in read)
+    read += (h.args[1] for h in calls if is_builtin(h, "=") and h.args[0] in read)
     functions = (term for term in read if is_function(term))
     values = (one.summand.body, *(function.body for function in functions))
     return [value for value in dict.fromkeys(values) if not value.free and value != Num(0)]
 
 
 def _are_related(one: Sum, other: Sum) -> bool:
-    if one.is_over_set != other.is_over_set:
+    if (one.is_over_set, one.is_count) != (other.is_over_set, other.is_count):
         return False
-    return one.indices == other.indices or {*variables_in(one.summand, {})} == {
-        *variables_in(other.summand, {})
-    }
-
-
-def _list_places(pair: Sequence[Sum], statements: Sequence[Term]) -> list[Term]:
-    """Two or more indices at which the sums may differ: updated entries, and moved ends of the range."""
-    parts = builtin("<<>>", *(term for one in pair for term in (one.summand, one.indices)))
-    read = {symbol for symbol in symbols_in(parts) if symbol.kind is not Kind.BUILTIN}
-    places: list[Term] = []
-    # Only the place must be closed: ``[r \in R |-> [held[r] EXCEPT ![t] = 0]]`` changes each row at t.
-    calls = (term for term in all_subterms(statements) if isinstance(term, Apply))
-    # Few places are kept.  Sums with the same indices differ by updates, so these come first; for other sums,
-    # the elements of sets do.  Among each, closed terms come first.
-    updates_first = pair[0].indices == pair[1].indices
-    for term in sorted(calls, key=lambda t: (is_builtin(t, "EXCEPT") != updates_first, bool(t.free))):
-        changed = term.args[1:2] if is_builtin(term, "EXCEPT") else _list_single_elements(term)
-        if changed and not read.isdisjoint(symbols_in(term.args[0])):
-            places += (place for place in changed if not place.free)
-    first, second = (_list_ends(one.indices) for one in pair)
-    places += (end for end in (*first, *second) if (end in first) != (end in second))
-    places = list(dict.fromkeys(places))[:_MAX_PLACES] or [Num(0)]
-    return places if len(places) > 1 else places * 2
-
-
-def _list_ends(indices: Term) -> list[Term]:
-    r"""The bounds in ``a .. b`` and in ``{i \in S : a <= i}``, and the elements in ``{a, b}``."""
-    limits = (term for term in subterms(indices) if is_builtin_of(term, ("..", "<=", "<", "{}")))
-    return [end for term in limits for end in term.args if not end.free]
-
-
-def _divide(sums: Sequence[Sum], lemmas: Lemmas) -> Iterator[Fact]:
-    """The laws for a sum that may consist of two others."""
-    by_collection = {(one.collection, one.base): one for one in sums}
-    for whole in sums:
-        if is_builtin(whole.collection, "\\o"):
-            halves = [by_collection.get((part, whole.base)) for part in whole.collection.args]
-            if len(three := [*filter(None, halves), whole]) == 3:
-                lengths = (builtin("Len", one.collection) for one in three)
-                yield _add_conditions(three, _state_law("SumConcatenated", three, lemmas, *lengths))
-        elif whole.is_over_set:
-            summand = canonical(whole.summand)
-            alike = (one for one in sums if one is not whole and canonical(one.summand) == summand)
-            for parts in combinations(alike, 2):
-                yield _add_conditions([*parts, whole], _state_law("SumDivided", [*parts, whole], lemmas))
-
-
-def _state_law(name: str, sums: Sequence[Sum], lemmas: Lemmas, *more: Term) -> Fact:
-    """The conclusion of a lemma about these sums.  ``more`` has the values of its last NEW symbols."""
-    values = (term for one in sums for term in (one.call, one.base, one.indices))
-    lemma = lemmas.instance(name, *(one.summand for one in sums), *values, *more)
-    return apply_lemma(lemma, *(one.fact for one in sums))
-
-
-def _add_conditions(sums: Sequence[Sum], *laws: Fact) -> Fact:
-    fact = rules.conjoin(*laws)
-    for one in reversed(sums):
-        fact = rules.imply(one.condition, fact)
-    return fact
+    first, second = ({*variables_in(s.indices if s.is_count else s.summand, {})} for s in (one, other))
+    return one.indices == other.indices or first == second

@@ -89,6 +89,27 @@ LEMMA UnionConcatenated ==
            \A z : (\E i \in 1 .. Len(q \o r) : z \in t((q \o r)[i]))
                     <=> (\E i \in 1 .. Len(q) : z \in t(q[i])) \/ (\E i \in 1 .. Len(r) : z \in t(r[i]))
 
+(* A count is a sum of ones. *)
+LEMMA SetSizeIsSum ==
+  ASSUME NEW S
+  PROVE  IsFiniteSet(S) => IsSum(Cardinality(S), 0, [i \in S |-> 1], S)
+
+-----------------------------------------------------------------------------
+(* Why the indices of a sum are finitely many. *)
+LEMMA FiniteIfCovered ==
+  ASSUME NEW S
+  PROVE  (\E T : IsFiniteSet(T) /\ S \subseteq T) => IsFiniteSet(S)
+
+LEMMA FiniteIfExtended ==
+  ASSUME NEW S, NEW T, NEW x, NEW y, NEW z
+  PROVE  IsFiniteSet(S) /\ (\A i \in T : i = x \/ i = y \/ i = z \/ i \in S) => IsFiniteSet(T)
+
+(* This joins a law with the fact that a term is a sum.  The kernel's rules  *)
+(* do that only for formulas without free variables.                         *)
+LEMMA Chained ==
+  ASSUME NEW Link, NEW Condition, NEW Sum, NEW Premises, NEW Law
+  PROVE  (Link => (Condition => Sum)) => ((Premises => (Sum => Law)) => (Premises /\ Link /\ Condition => Law))
+
 -----------------------------------------------------------------------------
 (* One sum. *)
 LEMMA SumBounds ==
@@ -103,14 +124,23 @@ LEMMA SumOfEquals ==
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
            (c \in Int /\ (\A i \in S : t(i) = c) => v = a + c * Cardinality(S))
 
-(* Two sums that differ at most at x and y. *)
+(* Two sums that differ at most at x, y and z. *)
 LEMMA SumChanged ==
-  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW x, NEW y
+  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW x, NEW y, NEW z
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
-           ((\A i \in S \cup T : i = x \/ i = y \/ (i \in S /\ i \in T /\ t(i) = u(i))) =>
+           ((\A i \in S \cup T : i = x \/ i = y \/ i = z \/ (i \in S /\ i \in T /\ t(i) = u(i))) =>
               /\ v \in Int /\ w \in Int
-              /\ w + a + (IF x \in S THEN t(x) ELSE 0) + (IF y \in S /\ y # x THEN t(y) ELSE 0)
-                   = v + b + (IF x \in T THEN u(x) ELSE 0) + (IF y \in T /\ y # x THEN u(y) ELSE 0)))
+              /\ w + a + (IF x \in S THEN t(x) ELSE 0) + (IF y # x /\ y \in S THEN t(y) ELSE 0)
+                       + (IF z # x /\ z # y /\ z \in S THEN t(z) ELSE 0)
+                   = v + b + (IF x \in T THEN u(x) ELSE 0) + (IF y # x /\ y \in T THEN u(y) ELSE 0)
+                           + (IF z # x /\ z # y /\ z \in T THEN u(z) ELSE 0)))
+
+(* The second sum lacks the first summand, as after Tail. *)
+LEMMA SumShifted ==
+  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW n
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
+           (n \in Nat /\ S = 1 .. n + 1 /\ T = 1 .. n /\ (\A i \in T : u(i) = t(i + 1)) =>
+              v \in Int /\ w \in Int /\ v + b = w + a + t(1)))
 
 (* The second sum has more summands, or larger ones. *)
 LEMMA SumDominated ==

@@ -1,0 +1,127 @@
+r"""Guess where the summands of two sums differ.
+
+Before: the summands ``f[i].size`` and ``f'[i].size``, and the hypothesis ``f' = (x :> m) @@ f``.
+After:  the place x.
+
+A wrong guess gives a law with a false premise.
+"""
+
+from collections.abc import Iterator, Sequence, Set
+from typing import Final
+
+from tlaverify.encodings.patterns import Aliases
+from tlaverify.encodings.sites import list_sites
+from tlaverify.kernel.binders import instantiate, open_bind, open_lambda
+from tlaverify.kernel.operators import SET_OPERATIONS
+from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.shapes import is_filter, is_function, is_image, is_universal
+from tlaverify.kernel.term import Apply, Bind, Lambda, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+
+_USES: Final = "=", "<", "<=", "APPLY", "\\in"
+_SEQUENCE_OPERATIONS: Final = "Append", "Tail", "SubSeq", "\\o"
+
+
+class Changes:
+    """How the functions, sets and sequences that a sum reads were made from others.
+
+    places     the indices that were treated specially, each with the term that did so.
+    sequences  each sequence, with a form such as ``Tail(q)`` that it may be equal to.
+    sources    all functions, sets and sequences that were found.
+    """
+
+    def __init__(self, summand: Lambda | None, indices: Term, aliases: Aliases) -> None:
+        self.places: Final[list[tuple[Term, Term | None]]] = []
+        self.sequences: Final[list[tuple[Term, Apply]]] = []
+        self.sources: Final[set[Term]] = set()
+        self.aliases: Final = aliases
+        if summand is not None:
+            (index,), body = open_lambda(summand, rigid=True)
+            self._read_uses(body, index)
+        self._read_source(indices)
+
+    def list_rests(self, other: Changes) -> Iterator[Term]:
+        """The sequences of the other sum that may be one of this sum without its first element."""
+        for sequence, form in other.sequences:
+            is_rest = is_builtin(form, "Tail") or (is_builtin(form, "SubSeq") and form.args[1] == Num(2))
+            if is_rest and form.args[0] in self.sources:
+                yield sequence
+        for _, form in self.sequences:
+            first, *rest = form.args
+            if is_builtin(form, "\\o") and is_builtin(first, "<<>>") and len(first.args) == 1:
+                yield from other.sources.intersection(rest)
+
+    def _read_uses(self, body: Term, index: Symbol) -> None:
+        own = ref(index)
+        for site in list_sites(body, lambda t: is_builtin_of(t, _USES) and index in t.free):
+            term = site.term
+            if is_builtin_of(term, ("=", "<", "<=")) and own in term.args:
+                self.places.extend((side, None) for side in term.args if index not in side.free)
+            elif is_builtin(term, "APPLY"):
+                self._read_lookup(*term.args, own)
+            elif is_builtin(term, "\\in"):
+                self._read_lookup(*reversed(term.args), own)
+
+    def _read_lookup(self, source: Term, key: Term, index: Term) -> None:
+        """The key may be a tuple, of which the sum varies only one part."""
+        is_part = is_builtin(key, "<<>>") and index in key.args
+        if key != index and not is_part:
+            return
+        start = len(self.places)
+        self._read_source(source)
+        if is_part:
+            parts = [*children(key)]
+            tuples = (p for p, _ in self.places[start:] if is_builtin(p, "<<>>") and len(p.args) == len(parts))
+            self.places[start:] = [(place.args[parts.index(index)], place) for place in tuples]
+
+    def _read_source(self, source: Term) -> None:
+        if source in self.sources:
+            return
+        self.sources.add(source)
+        if is_builtin_of(source, ("DOMAIN", "Len")):
+            self._read_source(source.args[0])
+            return
+        for form in (source, *self.aliases.list_aliases(source)):
+            self._read_form(source, form)
+
+    def _read_form(self, source: Term, form: Term) -> None:
+        if is_builtin(form, "EXCEPT"):
+            self.places.append((form.args[1], form))
+            self._read_source(form.args[0])
+        elif is_builtin_of(form, ("{}", "..")):
+            self.places.extend((element, None) for element in form.args)
+        elif is_builtin_of(form, SET_OPERATIONS):
+            for operand in form.args:
+                self._read_source(operand)
+        elif is_builtin_of(form, _SEQUENCE_OPERATIONS):
+            self.sequences.append((source, form))
+            self.places.extend((end, None) for end in _list_new_ends(source, form))
+        elif (is_function(form) or is_filter(form) or is_universal(form)) and len(form.bounds) == 1:
+            (bound,), body = open_bind(form)
+            self._read_uses(body, bound.symbol)
+            for domain in form.domains:
+                self._read_source(domain)
+        elif is_image(form) and len(form.bounds) == 1:
+            start = len(self.places)
+            self._read_source(*form.domains)
+            self.places[start:] = [(instantiate(form, (p,)), origin) for p, origin in self.places[start:]]
+
+
+def _list_new_ends(sequence: Term, form: Apply) -> Iterator[Term]:
+    first, *others = form.args
+    if is_builtin(form, "Append"):
+        yield builtin("Len", sequence)
+    elif is_builtin(form, "SubSeq"):
+        yield builtin("Len", first)
+    elif others and is_builtin(others[0], "<<>>"):
+        yield from (builtin("+", builtin("Len", first), Num(n + 1)) for n in range(len(others[0].args)))
+
+
+def list_places(pair: Sequence[Changes], known: Sequence[Term], variables: Set[Symbol]) -> list[Term]:
+    """The indices that only one of the sums treats specially.  They have only these free variables."""
+    first, second = pair
+    own = [p for p in (*first.places, *second.places) if (p in first.places) != (p in second.places)]
+    if not own:  # a hypothesis may compare them, as in ``\A i \in S \ {x} : f[i] = g[i]``
+        sides = first.sources - second.sources, second.sources - first.sources
+        comparing = (h for h in known if is_universal(h) and not any(s.isdisjoint(subterms(h)) for s in sides))
+        own = [place for h in comparing for place in Changes(None, h, first.aliases).places]
+    return list(dict.fromkeys(place for place, _ in own if place.free <= variables))
