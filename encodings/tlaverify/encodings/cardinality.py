@@ -129,21 +129,21 @@ def _sizes_by_equations(
             facts = _size_from_operands(new, finite, lemmas) if _is_small(new) else _size(new, lemmas)
             yield from (rules.rewrite(fact, [equation]) for fact in facts)
         elif is_builtin(h, "=") and (domain := builtin("DOMAIN", h.args[0])) in sets:
-            new = _simplify_domains(builtin("DOMAIN", h.args[1]))
+            new = simplify_domains(builtin("DOMAIN", h.args[1]))
             if _is_small(new):
                 yield from derive_size(new, lemmas)
                 yield lemmas.instance("SizeOfSubset", domain, new)
                 yield lemmas.instance("SizeOfSubset", new, domain)
 
 
-def _simplify_domains(s: Term) -> Term:
+def simplify_domains(s: Term) -> Term:
     r"""Put S for ``DOMAIN [x \in S |-> e]``, as in ``f @@ g``, and the domain of f for that of an EXCEPT."""
     f = s.args[0] if is_builtin(s, "DOMAIN") else None
     if is_builtin(f, "EXCEPT"):
-        return _simplify_domains(builtin("DOMAIN", f.args[0]))
+        return simplify_domains(builtin("DOMAIN", f.args[0]))
     if is_function(f) and len(f.bounds) == 1 and f.bounds[0].domain:
-        return _simplify_domains(f.bounds[0].domain)
-    return map_children(s, _simplify_domains) if is_builtin_of(s, SET_OPERATIONS) else s
+        return simplify_domains(f.bounds[0].domain)
+    return map_children(s, simplify_domains) if is_builtin_of(s, SET_OPERATIONS) else s
 
 
 def _size_from_operands(s: Term, finite: Sequence[Term], lemmas: Lemmas) -> Iterator[Fact]:

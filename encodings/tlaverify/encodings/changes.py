@@ -6,15 +6,16 @@ After:  the place x.
 A wrong guess gives a law with a false premise.
 """
 
-from collections.abc import Iterator, Sequence, Set
+from collections.abc import Callable, Iterator, Sequence, Set
 from typing import Final
 
 from tlaverify.encodings.patterns import Aliases
 from tlaverify.encodings.sites import list_sites
+from tlaverify.encodings.sum_definitions import Sum
 from tlaverify.kernel.binders import instantiate, open_bind, open_lambda
 from tlaverify.kernel.operators import SET_OPERATIONS
 from tlaverify.kernel.rewrite import children, subterms
-from tlaverify.kernel.shapes import is_filter, is_function, is_image, is_universal
+from tlaverify.kernel.shapes import is_call, is_filter, is_function, is_image, is_universal
 from tlaverify.kernel.term import Apply, Bind, Lambda, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 
 _USES: Final = "=", "<", "<=", "APPLY", "\\in"
@@ -29,15 +30,16 @@ class Changes:
     sources    all functions, sets and sequences that were found.
     """
 
-    def __init__(self, summand: Lambda | None, indices: Term, aliases: Aliases) -> None:
+    def __init__(self, source: Term, aliases: Aliases, read_sum: Callable[[Term], Sum | None]) -> None:
         self.places: Final[list[tuple[Term, Term | None]]] = []
         self.sequences: Final[list[tuple[Term, Apply]]] = []
         self.sources: Final[set[Term]] = set()
-        self.aliases: Final = aliases
-        if summand is not None:
-            (index,), body = open_lambda(summand, rigid=True)
-            self._read_uses(body, index)
-        self._read_source(indices)
+        self._aliases: Final = aliases
+        self._read_sum: Final = read_sum
+        self._read_source(source)
+
+    def read_other(self, source: Term) -> Changes:
+        return Changes(source, self._aliases, self._read_sum)
 
     def list_rests(self, other: Changes) -> Iterator[Term]:
         """The sequences of the other sum that may be one of this sum without its first element."""
@@ -52,10 +54,12 @@ class Changes:
 
     def _read_uses(self, body: Term, index: Symbol) -> None:
         own = ref(index)
-        for site in list_sites(body, lambda t: is_builtin_of(t, _USES) and index in t.free):
+        for site in list_sites(body, lambda t: index in t.free and (is_builtin_of(t, _USES) or is_call(t))):
             term = site.term
             if is_builtin_of(term, ("=", "<", "<=")) and own in term.args:
                 self.places.extend((side, None) for side in term.args if index not in side.free)
+            elif is_call(term) and (inner := self._read_sum(term)) and not inner.is_count:  # its definition may have the lookup
+                self._read_uses(builtin("<<>>", open_lambda(inner.summand, rigid=True)[1], inner.indices), index)
             elif is_builtin(term, "APPLY"):
                 self._read_lookup(*term.args, own)
             elif is_builtin(term, "\\in"):
@@ -80,7 +84,7 @@ class Changes:
         if is_builtin_of(source, ("DOMAIN", "Len")):
             self._read_source(source.args[0])
             return
-        for form in (source, *self.aliases.list_aliases(source)):
+        for form in (source, *self._aliases.list_aliases(source)):
             self._read_form(source, form)
 
     def _read_form(self, source: Term, form: Term) -> None:
@@ -94,7 +98,7 @@ class Changes:
                 self._read_source(operand)
         elif is_builtin_of(form, _SEQUENCE_OPERATIONS):
             self.sequences.append((source, form))
-            self.places.extend((end, None) for end in _list_new_ends(source, form))
+            self.places.extend((end, form) for end in _list_new_ends(source, form))
         elif (is_function(form) or is_filter(form) or is_universal(form)) and len(form.bounds) == 1:
             (bound,), body = open_bind(form)
             self._read_uses(body, bound.symbol)
@@ -120,8 +124,10 @@ def list_places(pair: Sequence[Changes], known: Sequence[Term], variables: Set[S
     """The indices that only one of the sums treats specially.  They have only these free variables."""
     first, second = pair
     own = [p for p in (*first.places, *second.places) if (p in first.places) != (p in second.places)]
+    # The lengths of sequences differ only through the operations that made them, if any were found.
+    own = [p for p in own if p[1] or not is_builtin(p[0], "Len")] or own
     if not own:  # a hypothesis may compare them, as in ``\A i \in S \ {x} : f[i] = g[i]``
         sides = first.sources - second.sources, second.sources - first.sources
         comparing = (h for h in known if is_universal(h) and not any(s.isdisjoint(subterms(h)) for s in sides))
-        own = [place for h in comparing for place in Changes(None, h, first.aliases).places]
+        own = [place for h in comparing for place in first.read_other(h).places]
     return list(dict.fromkeys(place for place, _ in own if place.free <= variables))

@@ -44,6 +44,12 @@ class LawSet(Struct, frozen=True):
     generations: int = 0
     is_open: bool = False
 
+    def is_needed(self, statements: Sequence[Term], lemmas: Lemmas) -> bool:
+        """Whether the statements have one of the operators, or had it before it was expanded."""
+        return not self.operators.isdisjoint(lemmas.notation.operators) or any(
+            not self.operators.isdisjoint(_list_operators(statement)) for statement in statements
+        )
+
 
 SELECTIONS: Final = LawSet("ImplicitSelections", frozenset({"SelectSeq"}), 24, generations=3, is_open=True)
 POSITIONS: Final = LawSet("ImplicitPositions", frozenset({"SelectSeq"}), 4, is_open=True)
@@ -52,6 +58,8 @@ COUNTS: Final = LawSet("ImplicitCounts", frozenset({"Len", "DOMAIN"}), 16, gener
 CHOICES: Final = LawSet("ImplicitChoices", frozenset({"CHOOSE", "\\E", "[->]"}), 12)
 SEQUENCES: Final = LawSet("ImplicitSequences", frozenset({"Seq", "Len"}), 8)
 POWERS: Final = LawSet("ImplicitPowers", frozenset({"^"}), 48, generations=1)
+SIZES: Final = LawSet("ImplicitSizes", frozenset({"Cardinality", "BagCardinality"}), 0)
+"""These say that a term is a sum.  They get into a query only through the laws that ``sums`` derives."""
 
 
 class _Law(Struct, frozen=True):
@@ -63,30 +71,51 @@ class _Law(Struct, frozen=True):
 def instantiate_laws(laws: LawSet, known: Sequence[Term], goal: Term, lemmas: Lemmas) -> list[Fact]:
     """Closed instances that follow from ``lemmas.stated``.  Those of inner terms come first."""
     statements = (goal, *known)
-    notation = lemmas.notation
-    if laws.operators.isdisjoint(notation.operators) and all(
-        laws.operators.isdisjoint(list_operators(statement)) for statement in statements
-    ):
+    if not laws.is_needed(statements, lemmas):
         return []
-    chooser = _Chooser(laws, known, lemmas)
+    chooser = _Chooser(Triggers(laws, Aliases(known), lemmas), laws)
     for statement in statements:
         chooser.visit(statement, laws.generations)
     return chooser.facts
 
 
-class _Chooser:
-    def __init__(self, laws: LawSet, known: Sequence[Term], lemmas: Lemmas) -> None:
-        self.facts: list[Fact] = []
-        self._set = laws
+class Triggers:
+    """The laws of one module, in the notation of one sequent.
+
+    heads  the operators and binders of the terms that may get a law.
+    """
+
+    def __init__(self, laws: LawSet, aliases: Aliases, lemmas: Lemmas) -> None:
+        self._module = laws.module
         self._lemmas = lemmas
-        self._aliases = Aliases(known)
+        self._aliases = aliases
         self._laws = _read_laws(laws.module, lemmas.list_visible(laws.module))
         self._calls = {
             form: call
             for call, form in lemmas.notation.forms.items()
             if isinstance(call, Lambda) and read_head(call.body) in self._laws
         }
-        self._heads: set[Head] = {*self._laws, *self._calls}
+        self.heads: Final[set[Head]] = {*self._laws, *self._calls}
+
+    def is_site(self, term: Term) -> bool:
+        return read_head(term) in self.heads
+
+    def instantiate_at(self, term: Term) -> Iterator[Fact]:
+        """The laws whose triggers match the term.  They have its free variables."""
+        if isinstance(term, Apply) and term.op in self._calls:
+            term = beta(self._calls[term.op], term.args)
+        for law in self._laws.get(read_head(term), ()):
+            for found in match_trigger(law.trigger, term, law.variables, self._aliases):
+                values = [found.get(variable) or _make_arbitrary(variable) for variable in law.variables]
+                with suppress(NotInstantiable):
+                    yield _spell_premise(self._lemmas.instantiate_law(self._module, law.name, values), term)
+
+
+class _Chooser:
+    def __init__(self, triggers: Triggers, laws: LawSet) -> None:
+        self.facts: list[Fact] = []
+        self._set = laws
+        self._triggers = triggers
         self._visited: set[Site] = set()
         self._stated: set[Term] = set()
 
@@ -97,8 +126,8 @@ class _Chooser:
                 return
             if site not in self._visited:
                 self._visited.add(site)
-                for fact in self._instantiate_at(site):
-                    self._add(fact, generations)
+                for fact in self._triggers.instantiate_at(site.term):
+                    self._add(generalise(fact, site.bounds), generations)
 
     def _add(self, fact: Fact, generations: int) -> None:
         key = canonical(fact.term)
@@ -111,23 +140,13 @@ class _Chooser:
         self.facts.append(fact)
 
     def _list_sites(self, formula: Term) -> list[Site]:
-        if self._heads.isdisjoint(_list_heads(formula)):
+        if self._triggers.heads.isdisjoint(_list_heads(formula)):
             return []
-        found = [term for term in subterms(formula) if read_head(term) in self._heads]
+        found = [*filter(self._triggers.is_site, subterms(formula))]
         if self._set.is_open and any(term.free for term in found):
-            return list(list_sites(formula, lambda term: read_head(term) in self._heads))
+            sites = list_sites(formula, self._triggers.is_site)
+            return [site if site.term.free else Site(site.term) for site in sites]
         return [Site(term) for term in reversed(found) if not term.free]
-
-    def _instantiate_at(self, site: Site) -> Iterator[Fact]:
-        term = site.term
-        if isinstance(term, Apply) and term.op in self._calls:
-            term = beta(self._calls[term.op], term.args)
-        for law in self._laws[read_head(term)]:
-            for found in match_trigger(law.trigger, term, law.variables, self._aliases):
-                values = [found.get(variable) or _make_arbitrary(variable) for variable in law.variables]
-                with suppress(NotInstantiable):
-                    fact = self._lemmas.instantiate_law(self._set.module, law.name, values)
-                    yield generalise(_spell_premise(fact, term), site.bounds)
 
 
 def _spell_premise(fact: Fact, term: Term) -> Fact:
@@ -164,7 +183,6 @@ def _list_heads(formula: Term) -> frozenset[Head]:
 
 
 @lru_cache(4096)
-def list_operators(formula: Term) -> frozenset[str]:
-    """The names of its operators and binders."""
+def _list_operators(formula: Term) -> frozenset[str]:
     heads = _list_heads(formula)
     return frozenset(h.name if isinstance(h, Symbol) else h.value for h in heads if not isinstance(h, type))

@@ -24,7 +24,7 @@ from tlaverify.obligations.recursion import with_known_forms
 from tlaverify.obligations.temporal.local import local_formula
 lazy from tlaverify.language.semantics.load import KnownModules, load_module
 
-_MODULES: Final = "ImplicitLemmas", "ImplicitSums", "ImplicitBagSums"
+_MODULES: Final = "ImplicitLemmas", "ImplicitSums"
 """The modules whose lemmas have no triggers, and are asked for by name."""
 
 

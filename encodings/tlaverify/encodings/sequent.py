@@ -32,7 +32,7 @@ from tlaverify.encodings.laws import (
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import equate_values
-from tlaverify.encodings.sums import sum_facts
+from tlaverify.encodings.sums import count_facts, sum_facts
 from tlaverify.encodings.unfold import sequence_facts, unfolded
 from tlaverify.encodings.witnesses import negated_goal_instances
 from tlaverify.kernel import rules
@@ -139,9 +139,12 @@ def split(
             continue
         for s2, g in _goals(s, left) if how.by_conjunct else [(s, left)]:
             lemmas = Lemmas(notation)
-            _add_recursion(s2, g, recursive, lemmas, how, unfolds=unfolds)
+            given = s2.hypotheses
+            _add_recursion(s2, g, recursive, lemmas, unfolds=unfolds, has_laws=how.laws)
             if how.instances:
                 last = _elaborate(s2, g, how, lemmas)
+                if how.sizes:  # last, so that the other facts about sizes are not about their sets
+                    _add_laws(s2, [*count_facts(recursive, given, g, lemmas)], recursive, lemmas)
             else:
                 last = _build(s2, g) if how.built else g
             if how.instances and (last in s2.hypotheses or is_builtin(last, "TRUE")):  # proved already
@@ -161,9 +164,9 @@ def _add_recursion(
     goal: Term,
     recursive: Sequence[Unfolding],
     lemmas: Lemmas,
-    how: Splitting,
     *,
     unfolds: bool,
+    has_laws: bool,
 ) -> None:
     """Add the equations of recursive definitions for the terms of the sequent, and their laws."""
     given = state.hypotheses
@@ -172,9 +175,13 @@ def _add_recursion(
         if unfolds and (facts := unfolded(unfolding, given, goal)):
             state.assume(unfolding.under(facts))
             laws += sequence_facts(unfolding, facts, lemmas)
-    if how.laws:
-        laws += sum_facts(recursive, given, goal, lemmas, has_counts=how.sizes)
+    if has_laws:
+        laws += sum_facts(recursive, given, goal, lemmas)
         laws += (fact for own in (SELECTIONS, BAGS) for fact in instantiate_laws(own, given, goal, lemmas))
+    _add_laws(state, laws, recursive, lemmas)
+
+
+def _add_laws(state: Branch, laws: Sequence[Fact], recursive: Sequence[Unfolding], lemmas: Lemmas) -> None:
     equations = [unfolding.equation for unfolding in recursive]
     for fact in laws:
         state.assume(rules.consequence(fact, lemmas.stated.union(equations)))

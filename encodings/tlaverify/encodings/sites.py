@@ -10,10 +10,10 @@ from msgspec import Struct
 
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import instantiate, placeholder
-from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.rewrite import children, substitute, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_image
-from tlaverify.kernel.term import Bind, Bound, Term, ref
+from tlaverify.kernel.term import Bind, Bound, Symbol, Term, ref
 
 
 class Site(Struct, frozen=True):
@@ -48,6 +48,21 @@ def list_sites(
             yield from list_sites(body, is_wanted, inner, is_deep=is_deep)
     if is_site:
         yield Site(term, bounds)
+
+
+def drop_unused_bounds(site: Site, kept: int) -> Site:
+    """Keep the first ``kept`` variables, and of the others only those that the term depends on."""
+    used = site.term.free
+    for bound in reversed(site.bounds):
+        if bound.symbol in used and bound.domain is not None:
+            used |= bound.domain.free
+    bounds = site.bounds[:kept]
+    names: dict[Symbol, Term] = {}
+    for bound in site.bounds[kept:]:
+        if bound.symbol in used:
+            bounds = add_bound(bounds, bound.domain and substitute(bound.domain, names))
+            names[bound.symbol] = ref(bounds[-1].symbol)
+    return Site(substitute(site.term, names), bounds)
 
 
 def generalise(fact: Fact, bounds: Sequence[Bound]) -> Fact:

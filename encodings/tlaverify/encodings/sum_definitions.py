@@ -16,9 +16,11 @@ from tlaverify.encodings.cardinality import CARDINALITY
 from tlaverify.encodings.folds import ELEMENT, Fold, find_summand, read_fold
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import match
+from tlaverify.encodings.sites import list_sites
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import forall, free_variables, fresh, lambda_, open_bind
-from tlaverify.kernel.rewrite import children, substitute, subterms
+from tlaverify.kernel.rewrite import canonical, children, replace_terms, substitute, subterms
+from tlaverify.kernel.shapes import is_choose
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import (
     Apply,
@@ -34,65 +36,42 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
-from tlaverify.obligations.recursion import Unfolding
-
-TRUE: Final = builtin("TRUE")
-_LEMMAS_BY_SIZE: Final = {
-    CARDINALITY: "SetSizeIsSum",
-    Symbol("BagCardinality", Kind.DEFINED, 1, scope="Bags"): "BagSizeIsSum",
-}
+from tlaverify.obligations.recursion import Axiom, Unfolding
+from tlaverify.obligations.recursion.facts import is_recursive_function
 
 
 class Sum(Struct, frozen=True, eq=False):
-    r"""``fact`` is ``link => (condition => IsSum(call, base, [i \in indices |-> summand(i)], indices))``.
+    r"""``fact`` is ``condition => IsSum(call, base, [i \in indices |-> summand(i)], indices)``.
 
-    link       that the recursion adds up these summands.
     condition  that the collection is finite, and that its summands are integers.
-    ends       that the recursion ends.  It is the only hypothesis of the fact that may be false.
+    links      the hypotheses of the fact that may be false: that the recursion ends, and adds up the summands.
     """
 
     call: Term
     base: Term
     summand: Lambda
     indices: Term
-    is_over_set: bool
     fact: Fact
-    link: Term
     condition: Term
-    ends: Term
+    is_over_set: bool
+    links: tuple[Term, ...]
 
     @property
     def is_count(self) -> bool:
-        return isinstance(self.call, Apply) and self.call.op == CARDINALITY
+        return is_count(self.call)
 
 
-def _read_fact(fact: Fact, ends: Term, *, is_over_set: bool) -> Sum:
-    link, conditional = children(fact.term)
-    condition, conclusion = children(conditional)
+def is_count(term: Term) -> TypeGuard[Apply]:
+    return isinstance(term, Apply) and term.op == CARDINALITY
+
+
+def read_sum_fact(fact: Fact, *, is_over_set: bool = True, links: tuple[Term, ...] = ()) -> Sum:
+    condition, conclusion = children(fact.term)
     call, base, function, indices = children(conclusion)
     assert isinstance(function, Bind)
     (index,), summand = open_bind(function)
-    return Sum(
-        call,
-        base,
-        lambda_([index.symbol], summand),
-        indices,
-        is_over_set=is_over_set,
-        fact=fact,
-        link=link,
-        condition=condition,
-        ends=ends,
-    )
-
-
-def is_size(term: Term) -> TypeGuard[Apply]:
-    """Whether it is the size of a set or a bag, which needs no definition to be a sum."""
-    return isinstance(term, Apply) and term.op in _LEMMAS_BY_SIZE
-
-
-def derive_size_as_sum(size: Apply, lemmas: Lemmas) -> Sum:
-    lemma = lemmas.instance(_LEMMAS_BY_SIZE[size.op], *size.args)
-    return _read_fact(rules.imply(TRUE, lemma), TRUE, is_over_set=True)
+    operator = lambda_([index.symbol], summand)
+    return Sum(call, base, operator, indices, fact, condition=condition, is_over_set=is_over_set, links=links)
 
 
 class SumDefinition(Struct, frozen=True):
@@ -115,7 +94,7 @@ class SumDefinition(Struct, frozen=True):
     def match(self, term: Term) -> Mapping[Symbol, Term] | None:
         """The values of the parameters, if the term is a call of this definition."""
         axiom = self.unfolding.axioms[0]
-        values = match(axiom.pattern, term, frozenset(axiom.variables), {})
+        values = _match_call(axiom, term)
         return values if values is not None and len(values) == len(axiom.variables) else None
 
     def apply_to(self, values: Mapping[Symbol, Term], collection: Term) -> Term:
@@ -163,9 +142,49 @@ class SumDefinition(Struct, frozen=True):
         return apply_lemma(lemma, equation)
 
     def derive_sum(self, values: Mapping[Symbol, Term], lemmas: Lemmas) -> Sum:
-        linked = self.instantiate_lemma(values, lemmas)
-        is_over_set = self.fold.removal.over == "set"
-        return _read_fact(linked, self.unfolding.termination_condition, is_over_set=is_over_set)
+        """The link is stated for all parameters.  So all calls share it, and it has none of their terms."""
+        variables = self.unfolding.axioms[0].variables
+        bounds = [Bound(variable, None) for variable in variables]
+        linked = self.instantiate_lemma({variable: ref(variable) for variable in variables}, lemmas)
+        premise = _generalise_link(next(iter(children(linked.term))))
+        fact = apply_lemma(linked, premise)
+        return read_sum_fact(
+            rules.instantiate(rules.generalise(fact, bounds), [values[variable] for variable in variables]),
+            is_over_set=self.fold.removal.over == "set",
+            links=(self.unfolding.termination_condition, *premise.hypotheses),
+        )
+
+
+def _generalise_link(link: Term) -> Fact:
+    """The link, from a closed formula that has variables for its recursive functions and their operands.
+
+    The symbol for a recursive function depends on what the encoder knows at its place, so a solver might not
+    see that two occurrences are equal.
+    """
+    assert isinstance(link, Bind)
+    own, body = open_bind(link)
+
+    def is_replaced(term: Term) -> bool:
+        is_operand = is_builtin(term, "APPLY") and bool(term.free) and term.free <= link.free
+        return is_operand or (is_recursive_function(term) and term.free <= body.free)
+
+    terms = dict.fromkeys(site.term for site in list_sites(body, is_replaced, is_deep=False))
+    values = {canonical(term): term for term in terms}
+    names = {key: fresh("f") for key in values}
+    general = replace_terms(body, {term: ref(names[canonical(term)]) for term in terms})
+    given = {names[key]: term for key, term in values.items()}
+    variables = free_variables(general)
+    hypothesis = rules.assume(canonical(forall((Bound(variable, None) for variable in variables), general)))
+    return rules.generalise(rules.instantiate(hypothesis, [given.get(v, ref(v)) for v in variables]), own)
+
+
+def _match_call(axiom: Axiom, term: Term) -> Mapping[Symbol, Term] | None:
+    """``match`` refuses binders that repeat a name, as a fold inside a fold does."""
+    pattern, variables = axiom.pattern, frozenset(axiom.variables)
+    values = match(pattern, term, variables, {})
+    if values is None and all(is_builtin(t, "APPLY") and is_choose(t.args[0]) for t in (pattern, term)):
+        return match(canonical(pattern), canonical(term), variables, {})
+    return values
 
 
 def apply_lemma(lemma: Fact, *premises: Fact) -> Fact:
@@ -188,8 +207,7 @@ def read_sum(unfolding: Unfolding) -> SumDefinition | None:
         guard, equation = equation.args
         guards.append(guard)
     _, body = children(equation)
-    variables = frozenset(axiom.variables)
-    calls = {term: values for term in subterms(body) if (values := match(axiom.pattern, term, variables, {}))}
+    calls = {term: values for term in subterms(body) if (values := _match_call(axiom, term))}
     if len(calls) != 1 or (fold := read_fold(body, calls)) is None:
         return None
     if isinstance(fold.removal.rest, Bind):  # solvers do not equate the calls for a filter and a difference

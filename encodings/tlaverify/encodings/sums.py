@@ -12,29 +12,29 @@ from contextlib import suppress
 from itertools import combinations, cycle, islice, permutations
 from typing import Final
 
-from tlaverify.encodings.cardinality import CARDINALITY, FINITE, derive_size
+from tlaverify.encodings.cardinality import CARDINALITY, FINITE, derive_size, simplify_domains
 from tlaverify.encodings.changes import Changes, list_places
 from tlaverify.encodings.instances import list_closed_calls
-from tlaverify.encodings.laws import list_operators
+from tlaverify.encodings.laws import BAGS, SIZES, Triggers
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.patterns import Aliases
-from tlaverify.encodings.sites import Site, add_bound, generalise, list_sites
+from tlaverify.encodings.sites import Site, add_bound, drop_unused_bounds, generalise, list_sites
 from tlaverify.encodings.sum_definitions import (
-    TRUE,
     Sum,
     SumDefinition,
     apply_lemma,
-    derive_size_as_sum,
-    is_size,
+    is_count,
+    read_sum_fact,
     read_sum,
 )
 from tlaverify.kernel import rules
+from tlaverify.kernel.binders import bind, open_lambda
 from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import beta, canonical, children, replace_terms, substitute, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_function
-from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Binder, Bound, Num, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.obligations.recursion import Unfolding
 
 _MAX_SUMS: Final = 10
@@ -49,28 +49,26 @@ _PLACES: Final = 3
 """SumChanged has this many places at which two sums may differ."""
 
 
-def sum_facts(
-    recursive: Sequence[Unfolding], known: Sequence[Term], goal: Term, lemmas: Lemmas, *, has_counts: bool
-) -> Iterator[Fact]:
-    """Facts that follow from the lemmas and from the ``equation`` of each recursive definition.
-
-    has_counts  whether the size of a set gets laws also outside of other sums.
-    """
+def sum_facts(recursive: Sequence[Unfolding], known: Sequence[Term], goal: Term, lemmas: Lemmas) -> Iterator[Fact]:
+    """Facts that follow from the lemmas and from the ``equation`` of each recursive definition."""
     definitions = [definition for unfolding in recursive if (definition := read_sum(unfolding))]
     adding = [definition for definition in definitions if not definition.unites]
     # The kernel may refuse an operator that chooses its element by the state.
     with suppress(NotInstantiable):
-        if adding or has_sizes((goal, *known), has_counts=has_counts):
-            yield from _Chooser(adding, known, goal, lemmas).list_facts(has_counts=has_counts)
+        if adding or BAGS.is_needed((goal, *known), lemmas):
+            yield from _Chooser(adding, known, goal, lemmas).relate_sums()
     for definition in definitions:
         if definition.unites:
             with suppress(NotInstantiable):
                 yield from _list_union_members(definition, (goal, *known), lemmas)
 
 
-def has_sizes(statements: Sequence[Term], *, has_counts: bool) -> bool:
-    operators = frozenset[str]().union(*map(list_operators, statements))
-    return "BagCardinality" in operators or (has_counts and {"Cardinality", "'"} <= operators)
+def count_facts(recursive: Sequence[Unfolding], known: Sequence[Term], goal: Term, lemmas: Lemmas) -> Iterator[Fact]:
+    """Like ``sum_facts``, for the counts that a step changes and that are in no other sum."""
+    if SIZES.is_needed((goal, *known), lemmas):
+        adding = [d for d in map(read_sum, recursive) if d and not d.unites]
+        with suppress(NotInstantiable):
+            yield from _Chooser(adding, known, goal, lemmas).relate_counts()
 
 
 def _list_union_members(
@@ -98,39 +96,51 @@ class _Chooser:
         self._goal = goal
         self._lemmas = lemmas
         self._aliases = Aliases(known)
+        has_sizes = SIZES.is_needed((goal, *known), lemmas)
+        self._sizes = Triggers(SIZES, self._aliases, lemmas) if has_sizes else None
         self._calls = list_closed_calls((goal, *known))
         self._sums: dict[Term, Sum] = {}
+        self._changes: dict[Sum, Changes] = {}
         self._finiteness: list[Fact] = []
         self._laws: list[Fact] = []
         self._related: set[frozenset[Sum]] = set()
 
-    def list_facts(self, *, has_counts: bool) -> Iterator[Fact]:
+    def relate_sums(self) -> Iterator[Fact]:
+        self._relate(site for site in self._list_outer() if not is_count(site.term))
+        return self._list_facts()
+
+    def relate_counts(self) -> Iterator[Fact]:
+        for site in islice(filter(self._is_changed_count, self._list_outer()), _MAX_COUNTS):
+            self._relate([site])
+        return self._list_facts()
+
+    def _list_outer(self) -> Iterator[Site]:
         """The hypotheses have their open sums mostly in lemmas and in the axioms of definitions."""
-        sites = [Site(call) for call in self._calls if self._is_sum(call)]
-        sites += (site for site in list_sites(self._goal, self._is_sum, is_deep=False) if site.term.free)
-        self._relate(site for site in sites if not _is_count(site.term))
-        if has_counts:
-            for site in islice(filter(self._is_changed_count, sites), _MAX_COUNTS):
-                self._relate([site])
+        yield from (Site(call) for call in self._calls if self._is_sum(call))
+        yield from (site for site in list_sites(self._goal, self._is_sum, is_deep=False) if site.term.free)
+
+    def _list_facts(self) -> Iterator[Fact]:
         yield from self._finiteness
         if self._laws:
             # Many sums share a link, so the solver proves each once, for all laws.
             fact = rules.conjoin(*self._laws)
-            links = dict.fromkeys(link for one in self._sums.values() for link in (one.ends, one.link))
+            links = dict.fromkeys(link for one in self._sums.values() for link in one.links)
             for link in reversed(links):
                 fact = rules.imply(link, fact) if link in fact.hypotheses else fact
             yield fact
 
     def _is_sum(self, term: Term) -> bool:
-        return is_size(term) or any(definition.match(term) is not None for definition in self._definitions)
+        if self._sizes and self._sizes.is_site(term):
+            return True
+        return any(definition.match(term) is not None for definition in self._definitions)
 
     def _is_changed_count(self, site: Site) -> bool:
         """``cardinality`` knows the sizes of variables, and compares two closed sets that differ by one."""
         before = _remove_primes(site.term)
-        (counted,) = children(site.term) if _is_count(site.term) else (None,)
+        (counted,) = children(site.term) if is_count(site.term) else (None,)
         if counted is None or before == site.term or is_builtin(counted, "'"):
             return False
-        pair = [Changes(None, one, self._aliases) for one in (counted, *children(before))]
+        pair = [Changes(one, self._aliases, self._derive_sum) for one in (counted, *children(before))]
         places = list_places(pair, (), site.term.free)
         return len(places) > (before in self._calls) or any(map(self._is_sum, subterms(counted)))
 
@@ -139,9 +149,8 @@ class _Chooser:
         if len(self._laws) >= _MAX_LAWS:
             return
         sums = self._find_sums(sites)
-        changes = {one: Changes(one.summand, one.indices, self._aliases) for one in sums}
         pairs = islice((pair for pair in combinations(sums, 2) if _are_related(*pair)), _MAX_PAIRS)
-        places = {pair: self._choose_places(pair, changes) for pair in pairs}
+        places = {pair: self._choose_places(pair) for pair in pairs}
 
         inner = [(site, len(bounds)) for one, bounds in sums.items() for site in self._list_inner(one, bounds)]
         if inner:
@@ -154,8 +163,8 @@ class _Chooser:
                 self._bound_sum(one, bounds)
         for pair, own in places.items():
             if self._is_new(*pair):
-                self._compare_sums(pair, own, changes, max((sums[one] for one in pair), key=len))
-        for three, name, more in islice(self._list_divisions(sums, changes), _MAX_TRIPLES):
+                self._compare_sums(pair, own, max((sums[one] for one in pair), key=len))
+        for three, name, more in islice(self._list_divisions(sums), _MAX_TRIPLES):
             if self._is_new(*three):
                 self._state([(name, three, more)], sums[three[-1]])
 
@@ -178,10 +187,12 @@ class _Chooser:
         return found
 
     def _derive_sum(self, term: Term) -> Sum | None:
+        if not self._is_sum(term):
+            return None
         key = canonical(term)
         if key not in self._sums:
-            if is_size(term):
-                self._sums[key] = derive_size_as_sum(term, self._lemmas)
+            for law in self._sizes.instantiate_at(term) if self._sizes else ():
+                self._sums[key] = read_sum_fact(law)
             for definition in self._definitions:
                 if (values := definition.match(term)) is not None:
                     self._sums[key] = definition.derive_sum(values, self._lemmas)
@@ -196,23 +207,33 @@ class _Chooser:
                 yield from _list_twin_calls(call, definition, self._definitions)
         yield _remove_primes(call)
         if not one.is_count:  # ImplicitCounts has its laws for sequences
-            for sequence, form in Changes(one.summand, one.indices, self._aliases).sequences:
+            for sequence, form in self._read_changes(one).sequences:
                 if sequence.free <= form.free:  # otherwise the form is a guess for one index
                     yield from (replace_terms(call, {sequence: part}) for part in _list_operands(form))
 
-    def _list_inner(self, one: Sum, bounds: tuple[Bound, ...]) -> Iterator[Site]:
-        yield from list_sites(one.indices, self._is_sum, bounds, is_deep=False)
-        inner = add_bound(bounds, one.indices)
-        yield from list_sites(beta(one.summand, (ref(inner[-1].symbol),)), self._is_sum, inner, is_deep=False)
+    def _read_changes(self, one: Sum) -> Changes:
+        if one not in self._changes:
+            (index,), summand = open_lambda(one.summand, rigid=True)
+            function = bind(Binder.FUNCTION, [Bound(index, one.indices)], summand)
+            self._changes[one] = Changes(function, self._aliases, self._derive_sum)
+        return self._changes[one]
 
-    def _choose_places(self, pair: Sequence[Sum], changes: dict[Sum, Changes]) -> list[Term]:
+    def _list_inner(self, one: Sum, bounds: tuple[Bound, ...]) -> Iterator[Site]:
+        indices = simplify_domains(one.indices)
+        inner = add_bound(bounds, indices)
+        summand = beta(one.summand, (ref(inner[-1].symbol),))
+        for term, around in ((indices, bounds), (summand, inner)):
+            for site in list_sites(term, self._is_sum, around, is_deep=False):
+                yield drop_unused_bounds(site, len(bounds))
+
+    def _choose_places(self, pair: Sequence[Sum]) -> list[Term]:
         variables = pair[0].call.free | pair[1].call.free
-        return list_places([changes[one] for one in pair], self._known, variables)[:_PLACES]
+        return list_places([*map(self._read_changes, pair)], self._known, variables)[:_PLACES]
 
     def _bound_sum(self, one: Sum, bounds: tuple[Bound, ...]) -> None:
         constants = [] if one.is_count else _list_constant_summands(one, self._calls)
         if (one.is_over_set or constants) and Apply(FINITE, (one.indices,)) not in self._known:
-            facts = [*derive_size(one.indices, self._lemmas)]
+            facts = [*derive_size(simplify_domains(one.indices), self._lemmas)]
             facts.append(self._lemmas.instance("FiniteIfCovered", one.indices))
             self._finiteness += (generalise(fact, bounds) for fact in facts)
         elif constants:
@@ -220,14 +241,14 @@ class _Chooser:
         self._state([("SumBounds", [one], ()), *(("SumOfEquals", [one], [c]) for c in constants)], bounds)
 
     def _compare_sums(
-        self, pair: Sequence[Sum], places: Sequence[Term], changes: dict[Sum, Changes], bounds: tuple[Bound, ...]
+        self, pair: Sequence[Sum], places: Sequence[Term], bounds: tuple[Bound, ...]
     ) -> None:
         places = [*islice(cycle(places or [Num(0)]), _PLACES)]
         laws: list[_Law] = [("SumChanged", pair, places)]
         for one, other in permutations(pair):
-            laws.append(("SumDominated", (one, other), ()))
             if not one.is_count:
-                rests = changes[one].list_rests(changes[other])
+                laws.append(("SumDominated", (one, other), ()))
+                rests = self._read_changes(one).list_rests(self._read_changes(other))
                 laws += (("SumShifted", (one, other), [builtin("Len", rest)]) for rest in rests)
             if one.is_over_set and one.indices != other.indices:
                 fact = self._lemmas.instance("FiniteIfExtended", one.indices, other.indices, *places)
@@ -235,11 +256,11 @@ class _Chooser:
         self._state(laws, bounds)
 
     def _list_divisions(
-        self, sums: Iterable[Sum], changes: dict[Sum, Changes]
+        self, sums: Iterable[Sum]
     ) -> Iterator[tuple[Sequence[Sum], str, Sequence[Term]]]:
         """Two sums and a third that may consist of them, with the law and its further values."""
         for whole in (one for one in sums if not one.is_count):
-            for sequence, form in changes[whole].sequences:
+            for sequence, form in self._read_changes(whole).sequences:
                 calls = (replace_terms(whole.call, {sequence: part}) for part in form.args)
                 halves = [*filter(None, (self._sums.get(canonical(call)) for call in calls))]
                 if is_builtin(form, "\\o") and len(halves) == 2 and whole not in halves:
@@ -255,10 +276,10 @@ class _Chooser:
         _, sums, _ = laws[0]
         lemmas = [(_instantiate_law(law, self._lemmas), law[1]) for law in laws]
         if any(lemma.term.free for lemma, _ in lemmas):
-            fact = rules.conjoin(*(_chain_premises(lemma, own, self._lemmas) for lemma, own in lemmas))
+            fact = rules.conjoin(*(_chain_conditions(lemma, own, self._lemmas) for lemma, own in lemmas))
             self._laws.append(generalise(fact, bounds))
             return
-        fact = rules.conjoin(*(apply_lemma(lemma, *map(_assume_premises, own)) for lemma, own in lemmas))
+        fact = rules.conjoin(*(apply_lemma(lemma, *map(_assume_condition, own)) for lemma, own in lemmas))
         for one in reversed(sums):
             fact = rules.imply(one.condition, fact)
         self._laws.append(fact)
@@ -273,26 +294,17 @@ def _instantiate_law(law: _Law, lemmas: Lemmas) -> Fact:
     return lemmas.instance(name, *(one.summand for one in sums), *values, *more)
 
 
-def _assume_premises(one: Sum) -> Fact:
-    return apply_lemma(one.fact, rules.assume(one.link), rules.assume(one.condition))
+def _assume_condition(one: Sum) -> Fact:
+    return rules.modus_ponens(one.fact, rules.assume(one.condition))
 
 
-def _chain_premises(lemma: Fact, sums: Sequence[Sum], lemmas: Lemmas) -> Fact:
-    """The lemma with the link and the condition of each sum in place of its IsSum."""
-    fact = rules.imply(TRUE, lemma)
+def _chain_conditions(lemma: Fact, sums: Sequence[Sum], lemmas: Lemmas) -> Fact:
+    """The lemma with the condition of each sum in place of its IsSum."""
+    fact = rules.imply(builtin("TRUE"), lemma)
     for one in sums:
         premises, rest = children(fact.term)
-        fact = apply_lemma(lemmas.instance("Chained", one.link, one.condition, *_swap(premises, rest)), one.fact, fact)
+        fact = apply_lemma(lemmas.instance("Chained", one.condition, premises, *children(rest)), one.fact, fact)
     return fact
-
-
-def _swap(premises: Term, rest: Term) -> tuple[Term, ...]:
-    is_sum, law = children(rest)
-    return is_sum, premises, law
-
-
-def _is_count(term: Term) -> bool:
-    return isinstance(term, Apply) and term.op == CARDINALITY
 
 
 def _remove_primes(term: Term) -> Term:
@@ -301,10 +313,9 @@ def _remove_primes(term: Term) -> Term:
 
 def _fix_index(site: Site, depth: int, place: Term) -> Site:
     """The inner sum at one index of the outer sum, which has ``depth`` variables around it."""
-    index = next((bound.symbol for bound in site.bounds[depth:] if bound.symbol in site.term.free), None)
-    if index is None:
+    if len(site.bounds) == depth:
         return site
-    values = {index: place}
+    values = {site.bounds[depth].symbol: place}
     bounds = (Bound(b.symbol, b.domain and substitute(b.domain, values)) for b in site.bounds)
     return Site(substitute(site.term, values), tuple(bounds))
 
@@ -341,7 +352,7 @@ def _list_constant_summands(one: Sum, calls: Iterable[Apply]) -> list[Term]:
     read += (h.args[1] for h in calls if is_builtin(h, "=") and h.args[0] in read)
     functions = (term for term in read if is_function(term))
     values = (one.summand.body, *(function.body for function in functions))
-    return [value for value in dict.fromkeys(values) if not value.free and value != Num(0)]
+    return [c for c in dict.fromkeys(values) if not c.free and c != Num(0) and not is_function(c)]
 
 
 def _are_related(one: Sum, other: Sum) -> bool:

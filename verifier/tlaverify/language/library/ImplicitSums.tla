@@ -89,11 +89,6 @@ LEMMA UnionConcatenated ==
            \A z : (\E i \in 1 .. Len(q \o r) : z \in t((q \o r)[i]))
                     <=> (\E i \in 1 .. Len(q) : z \in t(q[i])) \/ (\E i \in 1 .. Len(r) : z \in t(r[i]))
 
-(* A count is a sum of ones. *)
-LEMMA SetSizeIsSum ==
-  ASSUME NEW S
-  PROVE  IsFiniteSet(S) => IsSum(Cardinality(S), 0, [i \in S |-> 1], S)
-
 -----------------------------------------------------------------------------
 (* Why the indices of a sum are finitely many. *)
 LEMMA FiniteIfCovered ==
@@ -107,8 +102,8 @@ LEMMA FiniteIfExtended ==
 (* This joins a law with the fact that a term is a sum.  The kernel's rules  *)
 (* do that only for formulas without free variables.                         *)
 LEMMA Chained ==
-  ASSUME NEW Link, NEW Condition, NEW Sum, NEW Premises, NEW Law
-  PROVE  (Link => (Condition => Sum)) => ((Premises => (Sum => Law)) => (Premises /\ Link /\ Condition => Law))
+  ASSUME NEW Condition, NEW Premises, NEW Sum, NEW Law
+  PROVE  (Condition => Sum) => ((Premises => (Sum => Law)) => (Premises /\ Condition => Law))
 
 -----------------------------------------------------------------------------
 (* One sum. *)
@@ -124,16 +119,22 @@ LEMMA SumOfEquals ==
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
            (c \in Int /\ (\A i \in S : t(i) = c) => v = a + c * Cardinality(S))
 
-(* Two sums that differ at most at x, y and z. *)
+(* Two sums that differ at most at x, y and z.  The summands there get names, *)
+(* because an encoding splits a sum of IFs into all combinations of cases.    *)
 LEMMA SumChanged ==
   ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW x, NEW y, NEW z
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
-           ((\A i \in S \cup T : i = x \/ i = y \/ i = z \/ (i \in S /\ i \in T /\ t(i) = u(i))) =>
-              /\ v \in Int /\ w \in Int
-              /\ w + a + (IF x \in S THEN t(x) ELSE 0) + (IF y # x /\ y \in S THEN t(y) ELSE 0)
-                       + (IF z # x /\ z # y /\ z \in S THEN t(z) ELSE 0)
-                   = v + b + (IF x \in T THEN u(x) ELSE 0) + (IF y # x /\ y \in T THEN u(y) ELSE 0)
-                           + (IF z # x /\ z # y /\ z \in T THEN u(z) ELSE 0)))
+           (/\ \A i \in S : i = x \/ i = y \/ i = z \/ (i \in T /\ t(i) = u(i))
+            /\ \A i \in T : i = x \/ i = y \/ i = z \/ i \in S
+            => /\ v \in Int /\ w \in Int
+               /\ \E tx, ty, tz, ux, uy, uz \in Int :
+                    /\ w + a + tx + ty + tz = v + b + ux + uy + uz
+                    /\ IF x \in S THEN tx = t(x) ELSE tx = 0
+                    /\ IF x \in T THEN ux = u(x) ELSE ux = 0
+                    /\ IF y # x /\ y \in S THEN ty = t(y) ELSE ty = 0
+                    /\ IF y # x /\ y \in T THEN uy = u(y) ELSE uy = 0
+                    /\ IF z # x /\ z # y /\ z \in S THEN tz = t(z) ELSE tz = 0
+                    /\ IF z # x /\ z # y /\ z \in T THEN uz = u(z) ELSE uz = 0))
 
 (* The second sum lacks the first summand, as after Tail. *)
 LEMMA SumShifted ==
