@@ -32,6 +32,7 @@ from tlaverify.encodings.laws import (
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import equate_values
+from tlaverify.encodings.pointwise import compare_pointwise
 from tlaverify.encodings.sums import count_facts, sum_facts
 from tlaverify.encodings.unfold import sequence_facts, unfolded
 from tlaverify.encodings.witnesses import negated_goal_instances
@@ -209,6 +210,8 @@ def _elaborate(state: Branch, goal: Term, how: Splitting, lemmas: Lemmas) -> Ter
     _open_memberships(state)
     _discharge(state)
     goal = unknown_conjuncts(goal, state.known)
+    if how.sizes:
+        goal = compare_pointwise(state, goal, lemmas)
     as_written, goal = goal, _rewrite(state, goal)
     if goal != as_written:  # a lemma may conclude only the goal as it was written
         for fact in lemma_instances(state.hypotheses, as_written):

@@ -15,7 +15,7 @@ from typing import Final
 from tlaverify.encodings.cardinality import CARDINALITY, FINITE, derive_size, simplify_domains
 from tlaverify.encodings.changes import Changes, list_places
 from tlaverify.encodings.instances import list_closed_calls
-from tlaverify.encodings.laws import BAGS, SIZES, Triggers
+from tlaverify.encodings.laws import BAGS, COUNTS, SIZES, Triggers, instantiate_in
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.patterns import Aliases
 from tlaverify.encodings.sites import Site, add_bound, drop_unused_bounds, generalise, list_sites
@@ -101,12 +101,15 @@ class _Chooser:
         self._calls = list_closed_calls((goal, *known))
         self._sums: dict[Term, Sum] = {}
         self._changes: dict[Sum, Changes] = {}
-        self._finiteness: list[Fact] = []
+        self._facts: list[Fact] = []
         self._laws: list[Fact] = []
         self._related: set[frozenset[Sum]] = set()
 
     def relate_sums(self) -> Iterator[Fact]:
         self._relate(site for site in self._list_outer() if not is_count(site.term))
+        counts = (one for one in self._changes if one.is_count and not one.call.free)
+        if queued := [one.call for one in counts if self._changes[one].sequences]:
+            self._facts += instantiate_in(COUNTS, queued, self._aliases, self._lemmas)
         return self._list_facts()
 
     def relate_counts(self) -> Iterator[Fact]:
@@ -120,7 +123,7 @@ class _Chooser:
         yield from (site for site in list_sites(self._goal, self._is_sum, is_deep=False) if site.term.free)
 
     def _list_facts(self) -> Iterator[Fact]:
-        yield from self._finiteness
+        yield from self._facts
         if self._laws:
             # Many sums share a link, so the solver proves each once, for all laws.
             fact = rules.conjoin(*self._laws)
@@ -235,9 +238,9 @@ class _Chooser:
         if (one.is_over_set or constants) and Apply(FINITE, (one.indices,)) not in self._known:
             facts = [*derive_size(simplify_domains(one.indices), self._lemmas)]
             facts.append(self._lemmas.instance("FiniteIfCovered", one.indices))
-            self._finiteness += (generalise(fact, bounds) for fact in facts)
+            self._facts += (generalise(fact, bounds) for fact in facts)
         elif constants:
-            self._finiteness += derive_size(one.indices, self._lemmas)
+            self._facts += derive_size(one.indices, self._lemmas)
         self._state([("SumBounds", [one], ()), *(("SumOfEquals", [one], [c]) for c in constants)], bounds)
 
     def _compare_sums(
@@ -252,7 +255,7 @@ class _Chooser:
                 laws += (("SumShifted", (one, other), [builtin("Len", rest)]) for rest in rests)
             if one.is_over_set and one.indices != other.indices:
                 fact = self._lemmas.instance("FiniteIfExtended", one.indices, other.indices, *places)
-                self._finiteness.append(generalise(fact, bounds))
+                self._facts.append(generalise(fact, bounds))
         self._state(laws, bounds)
 
     def _list_divisions(

@@ -20,6 +20,16 @@ LEMMA SizeOfEmptyBag ==
   LET n == BagCardinality(EmptyBag)
   IN  n = 0 /\ IsCountable(EmptyBag)
 
+LEMMA SizeOfSetToBag ==
+  ASSUME NEW S
+  PROVE  LET n == BagCardinality(SetToBag(S))
+         IN  IsFiniteSet(S) => IsCountable(SetToBag(S)) /\ n = Cardinality(S)
+
+LEMMA AddBag ==
+  ASSUME NEW B, NEW C
+  PROVE  LET n == BagCardinality(B (+) C)
+         IN  IsCountable(B) /\ IsCountable(C) => IsCountable(B (+) C) /\ n = BagCardinality(B) + BagCardinality(C)
+
 LEMMA AddCopy ==
   ASSUME NEW B, NEW x
   PROVE  LET n == BagCardinality(B (+) SetToBag({x}))

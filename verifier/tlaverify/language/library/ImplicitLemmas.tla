@@ -159,6 +159,18 @@ LEMMA SizeOfInjection ==
   PROVE  IsFiniteSet(S) /\ (\A x, y \in S : Op(x) = Op(y) => x = y) =>
            Cardinality({Op(x) : x \in S}) = Cardinality(S)
 
+(* Two functions at one argument. *)
+LEMMA DifferSomewhere ==
+  ASSUME NEW f, NEW g
+  PROVE  f # g => \E x : ~ /\ f = [i \in DOMAIN f |-> f[i]] /\ g = [i \in DOMAIN g |-> g[i]]
+                           /\ x \in DOMAIN f <=> x \in DOMAIN g
+                           /\ x \in DOMAIN f /\ x \in DOMAIN g => f[x] = g[x]
+
+LEMMA AgreeEverywhere ==
+  ASSUME NEW f, NEW g, NEW x
+  PROVE  f = g => /\ x \in DOMAIN f <=> x \in DOMAIN g
+                  /\ x \in DOMAIN f /\ x \in DOMAIN g => f[x] = g[x]
+
 (* What a recursion leaves of a longer sequence. *)
 LEMMA EndsOfAppend ==
   ASSUME NEW F(_), NEW s, NEW x

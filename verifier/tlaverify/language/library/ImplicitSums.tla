@@ -131,10 +131,10 @@ LEMMA SumChanged ==
                     /\ w + a + tx + ty + tz = v + b + ux + uy + uz
                     /\ IF x \in S THEN tx = t(x) ELSE tx = 0
                     /\ IF x \in T THEN ux = u(x) ELSE ux = 0
-                    /\ IF y # x /\ y \in S THEN ty = t(y) ELSE ty = 0
-                    /\ IF y # x /\ y \in T THEN uy = u(y) ELSE uy = 0
-                    /\ IF z # x /\ z # y /\ z \in S THEN tz = t(z) ELSE tz = 0
-                    /\ IF z # x /\ z # y /\ z \in T THEN uz = u(z) ELSE uz = 0))
+                    /\ (ty = t(y) \/ y = x \/ y \notin S) /\ (ty = 0 \/ (y # x /\ y \in S))
+                    /\ (uy = u(y) \/ y = x \/ y \notin T) /\ (uy = 0 \/ (y # x /\ y \in T))
+                    /\ (tz = t(z) \/ z = x \/ z = y \/ z \notin S) /\ (tz = 0 \/ (z # x /\ z # y /\ z \in S))
+                    /\ (uz = u(z) \/ z = x \/ z = y \/ z \notin T) /\ (uz = 0 \/ (z # x /\ z # y /\ z \in T))))
 
 (* The second sum lacks the first summand, as after Tail. *)
 LEMMA SumShifted ==
