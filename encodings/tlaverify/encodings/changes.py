@@ -41,16 +41,11 @@ class Changes:
     def read_other(self, source: Term) -> Changes:
         return Changes(source, self._aliases, self._read_sum)
 
-    def list_rests(self, other: Changes) -> Iterator[Term]:
-        """The sequences of the other sum that may be one of this sum without its first element."""
-        for sequence, form in other.sequences:
-            is_rest = is_builtin(form, "Tail") or (is_builtin(form, "SubSeq") and form.args[1] == Num(2))
-            if is_rest and form.args[0] in self.sources:
-                yield sequence
-        for _, form in self.sequences:
-            first, *rest = form.args
-            if is_builtin(form, "\\o") and is_builtin(first, "<<>>") and len(first.args) == 1:
-                yield from other.sources.intersection(rest)
+    def is_shifted_to(self, other: Changes) -> bool:
+        """Whether the other sum may read a sequence of this one without its first element."""
+        shortened = (form.args[0] for _, form in other.sequences if _drops_head(form))
+        extended = (form.args[1] for _, form in self.sequences if _adds_head(form))
+        return not (self.sources.isdisjoint(shortened) and other.sources.isdisjoint(extended))
 
     def _read_uses(self, body: Term, index: Symbol) -> None:
         own = ref(index)
@@ -108,6 +103,14 @@ class Changes:
             start = len(self.places)
             self._read_source(*form.domains)
             self.places[start:] = [(instantiate(form, (p,)), origin) for p, origin in self.places[start:]]
+
+
+def _drops_head(form: Apply) -> bool:
+    return is_builtin(form, "Tail") or (is_builtin(form, "SubSeq") and form.args[1] == Num(2))
+
+
+def _adds_head(form: Apply) -> bool:
+    return is_builtin(form, "\\o") and is_builtin(form.args[0], "<<>>") and len(form.args[0].args) == 1
 
 
 def _list_new_ends(sequence: Term, form: Apply) -> Iterator[Term]:

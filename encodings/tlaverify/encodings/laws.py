@@ -8,7 +8,7 @@ that LET is a trigger.  A term under a quantifier gets its law for all values of
 """
 
 import sys
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
 from typing import Final
@@ -73,14 +73,9 @@ def instantiate_laws(laws: LawSet, known: Sequence[Term], goal: Term, lemmas: Le
     statements = (goal, *known)
     if not laws.is_needed(statements, lemmas):
         return []
-    return instantiate_in(laws, statements, Aliases(known), lemmas)
-
-
-def instantiate_in(laws: LawSet, terms: Iterable[Term], aliases: Aliases, lemmas: Lemmas) -> list[Fact]:
-    """Like ``instantiate_laws``, for the parts of these closed terms only."""
-    chooser = _Chooser(Triggers(laws, aliases, lemmas), laws)
-    for term in terms:
-        chooser.visit(term, laws.generations)
+    chooser = _Chooser(Triggers(laws, Aliases(known), lemmas), laws)
+    for statement in statements:
+        chooser.visit(statement, laws.generations)
     return chooser.facts
 
 

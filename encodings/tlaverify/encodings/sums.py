@@ -15,7 +15,7 @@ from typing import Final
 from tlaverify.encodings.cardinality import CARDINALITY, FINITE, derive_size, simplify_domains
 from tlaverify.encodings.changes import Changes, list_places
 from tlaverify.encodings.instances import list_closed_calls
-from tlaverify.encodings.laws import BAGS, COUNTS, SIZES, Triggers, instantiate_in
+from tlaverify.encodings.laws import BAGS, SIZES, Triggers
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.patterns import Aliases
 from tlaverify.encodings.sites import Site, add_bound, drop_unused_bounds, generalise, list_sites
@@ -33,7 +33,7 @@ from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import beta, canonical, children, replace_terms, substitute, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.shapes import is_function
+from tlaverify.kernel.shapes import is_filter, is_function
 from tlaverify.kernel.term import Apply, Binder, Bound, Num, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.obligations.recursion import Unfolding
 
@@ -107,9 +107,6 @@ class _Chooser:
 
     def relate_sums(self) -> Iterator[Fact]:
         self._relate(site for site in self._list_outer() if not is_count(site.term))
-        counts = (one for one in self._changes if one.is_count and not one.call.free)
-        if queued := [one.call for one in counts if self._changes[one].sequences]:
-            self._facts += instantiate_in(COUNTS, queued, self._aliases, self._lemmas)
         return self._list_facts()
 
     def relate_counts(self) -> Iterator[Fact]:
@@ -145,7 +142,8 @@ class _Chooser:
             return False
         pair = [Changes(one, self._aliases, self._derive_sum) for one in (counted, *children(before))]
         places = list_places(pair, (), site.term.free)
-        return len(places) > (before in self._calls) or any(map(self._is_sum, subterms(counted)))
+        steps = len(places) + pair[1].is_shifted_to(pair[0])
+        return steps > (before in self._calls) or any(map(self._is_sum, subterms(counted)))
 
     def _relate(self, sites: Iterable[Site]) -> None:
         """State the laws of sums that may be related, after those of the sums inside them."""
@@ -209,10 +207,9 @@ class _Chooser:
                 yield from (definition.apply_to(values, part) for part in parts)
                 yield from _list_twin_calls(call, definition, self._definitions)
         yield _remove_primes(call)
-        if not one.is_count:  # ImplicitCounts has its laws for sequences
-            for sequence, form in self._read_changes(one).sequences:
-                if sequence.free <= form.free:  # otherwise the form is a guess for one index
-                    yield from (replace_terms(call, {sequence: part}) for part in _list_operands(form))
+        for sequence, form in self._read_changes(one).sequences:
+            if sequence.free <= form.free:  # otherwise the form is a guess for one index
+                yield from (replace_terms(call, {sequence: part}) for part in _list_operands(form))
 
     def _read_changes(self, one: Sum) -> Changes:
         if one not in self._changes:
@@ -235,41 +232,49 @@ class _Chooser:
 
     def _bound_sum(self, one: Sum, bounds: tuple[Bound, ...]) -> None:
         constants = [] if one.is_count else _list_constant_summands(one, self._calls)
-        if (one.is_over_set or constants) and Apply(FINITE, (one.indices,)) not in self._known:
+        if one.is_over_set or constants:
             facts = [*derive_size(simplify_domains(one.indices), self._lemmas)]
-            facts.append(self._lemmas.instance("FiniteIfCovered", one.indices))
+            if whole := self._find_open_superset(one):
+                facts.insert(0, self._lemmas.instance("FiniteIfCovered", whole))
             self._facts += (generalise(fact, bounds) for fact in facts)
-        elif constants:
-            self._facts += derive_size(one.indices, self._lemmas)
         self._state([("SumBounds", [one], ()), *(("SumOfEquals", [one], [c]) for c in constants)], bounds)
 
-    def _compare_sums(
-        self, pair: Sequence[Sum], places: Sequence[Term], bounds: tuple[Bound, ...]
-    ) -> None:
-        places = [*islice(cycle(places or [Num(0)]), _PLACES)]
-        laws: list[_Law] = [("SumChanged", pair, places)]
-        for one, other in permutations(pair):
-            if not one.is_count:
-                laws.append(("SumDominated", (one, other), ()))
-                rests = self._read_changes(one).list_rests(self._read_changes(other))
-                laws += (("SumShifted", (one, other), [builtin("Len", rest)]) for rest in rests)
-            if one.is_over_set and one.indices != other.indices:
-                fact = self._lemmas.instance("FiniteIfExtended", one.indices, other.indices, *places)
-                self._facts.append(generalise(fact, bounds))
+    def _find_open_superset(self, one: Sum) -> Term | None:
+        """The indices without their filters, unless they are plainly finite."""
+        whole = simplify_domains(one.indices)
+        while is_filter(whole) and whole.domains:
+            (whole,) = whole.domains
+        is_finite = is_builtin_of(whole, ("..", "{}")) or Apply(FINITE, (whole,)) in self._known
+        return None if is_finite or self._read_changes(one).sequences else whole
+
+    def _compare_sums(self, pair: Sequence[Sum], places: Sequence[Term], bounds: tuple[Bound, ...]) -> None:
+        three = [*islice(cycle(places or [Num(0)]), _PLACES)]
+        orders = [*permutations(pair)]
+        laws: list[_Law] = [
+            ("SumShifted", (one, other), ())
+            for one, other in orders
+            if self._read_changes(one).is_shifted_to(self._read_changes(other))
+        ]
+        if places or not laws or bounds:
+            laws.append(("SumChanged", pair, three))
+        laws += (("SumDominated", order, ()) for order in orders if not pair[0].is_count)
         self._state(laws, bounds)
+        sets = [*filter(None, map(self._find_open_superset, pair))]
+        if places and len({*sets}) == len(pair):
+            facts = (self._lemmas.instance("FiniteIfExtended", *two, *three) for two in permutations(sets))
+            self._facts += (generalise(fact, bounds) for fact in facts)
 
     def _list_divisions(
         self, sums: Iterable[Sum]
     ) -> Iterator[tuple[Sequence[Sum], str, Sequence[Term]]]:
         """Two sums and a third that may consist of them, with the law and its further values."""
-        for whole in (one for one in sums if not one.is_count):
+        for whole in sums:
             for sequence, form in self._read_changes(whole).sequences:
                 calls = (replace_terms(whole.call, {sequence: part}) for part in form.args)
                 halves = [*filter(None, (self._sums.get(canonical(call)) for call in calls))]
                 if is_builtin(form, "\\o") and len(halves) == 2 and whole not in halves:
-                    lengths = [builtin("Len", part) for part in (*form.args, sequence)]
-                    yield [*halves, whole], "SumConcatenated", lengths
-            if whole.is_over_set:
+                    yield [*halves, whole], "SumConcatenated", [builtin("Len", form.args[0])]
+            if whole.is_over_set and not whole.is_count:
                 summand = canonical(whole.summand)
                 alike = (one for one in sums if one is not whole and canonical(one.summand) == summand)
                 yield from (([*parts, whole], "SumDivided", ()) for parts in combinations(alike, 2))

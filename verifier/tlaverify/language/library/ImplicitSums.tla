@@ -136,12 +136,14 @@ LEMMA SumChanged ==
                     /\ (tz = t(z) \/ z = x \/ z = y \/ z \notin S) /\ (tz = 0 \/ (z # x /\ z # y /\ z \in S))
                     /\ (uz = u(z) \/ z = x \/ z = y \/ z \notin T) /\ (uz = 0 \/ (z # x /\ z # y /\ z \in T))))
 
-(* The second sum lacks the first summand, as after Tail. *)
+(* The second sum lacks the first position, as after Tail. *)
 LEMMA SumShifted ==
-  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW n
+  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
-           (n \in Nat /\ S = 1 .. n + 1 /\ T = 1 .. n /\ (\A i \in T : u(i) = t(i + 1)) =>
-              v \in Int /\ w \in Int /\ v + b = w + a + t(1)))
+           (/\ \A i \in T : i \in Nat \ {0} /\ i + 1 \in S /\ u(i) = t(i + 1)
+            /\ \A i \in S : i \in Int /\ (i = 1 \/ i - 1 \in T)
+            => /\ v \in Int /\ w \in Int
+               /\ IF 1 \in S THEN v + b = w + a + t(1) ELSE v + b = w + a))
 
 (* The second sum has more summands, or larger ones. *)
 LEMMA SumDominated ==
@@ -160,13 +162,14 @@ LEMMA SumDivided ==
               /\ \A i \in U : i \in S \/ i \in T
               => v \in Int /\ w \in Int /\ z = v + w + c - a - b)))
 
+(* The same for positions in two sequences, of which the first has length m. *)
 LEMMA SumConcatenated ==
-  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW z, NEW c, NEW U,
-         NEW m, NEW n, NEW k
+  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW z, NEW c, NEW U, NEW m
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
            (IsSum(z, c, [i \in U |-> s(i)], U) =>
-             (/\ m \in Nat /\ n \in Nat /\ k = m + n /\ S = 1 .. m /\ T = 1 .. n /\ U = 1 .. k
-              /\ \A i \in S : t(i) = s(i)
-              /\ \A i \in T : u(i) = s(i + m)
+             (/\ m \in Nat
+              /\ \A i \in S : i \in 1 .. m /\ i \in U /\ t(i) = s(i)
+              /\ \A i \in T : i \in Nat \ {0} /\ i + m \in U /\ u(i) = s(i + m)
+              /\ \A i \in U : i \in Int /\ (i \in S \/ i - m \in T)
               => v \in Int /\ w \in Int /\ z = v + w + c - a - b)))
 =============================================================================
