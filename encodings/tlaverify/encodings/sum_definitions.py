@@ -8,6 +8,7 @@ the premise that the definition agrees with the guess, and the solver proves tha
 """
 
 from collections.abc import Mapping
+from functools import cached_property
 from typing import Final, TypeGuard
 
 from msgspec import Struct
@@ -21,6 +22,7 @@ from tlaverify.kernel import rules
 from tlaverify.kernel.binders import forall, free_variables, fresh, lambda_, open_bind
 from tlaverify.kernel.rewrite import canonical, children, replace_terms, substitute, subterms
 from tlaverify.kernel.shapes import is_choose
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import (
     Apply,
@@ -74,7 +76,7 @@ def read_sum_fact(fact: Fact, *, is_over_set: bool = True, links: tuple[Term, ..
     return Sum(call, base, operator, indices, fact, condition=condition, is_over_set=is_over_set, links=links)
 
 
-class SumDefinition(Struct, frozen=True):
+class SumDefinition(Struct, frozen=True, dict=True):
     """A definition that looks like a sum.  Its terms are about the variables of the defining equation.
 
     accumulator  that of the fold, or else an unused variable.
@@ -91,10 +93,22 @@ class SumDefinition(Struct, frozen=True):
     summand: Term
     unites: bool
 
+    @cached_property
+    def _outer_picks(self) -> list[Bind]:
+        r"""A fold inside a fold is defined for ``CHOOSE x \in T : TRUE``.  With ``{e}`` for T, that is e."""
+        axiom = self.unfolding.axioms[0]
+        sets = {*map(ref, axiom.variables)}
+        return [pick for pick in subterms(axiom.pattern) if _is_pick(pick) and pick.domains[0] in sets]
+
     def match(self, term: Term) -> Mapping[Symbol, Term] | None:
         """The values of the parameters, if the term is a call of this definition."""
         axiom = self.unfolding.axioms[0]
         values = _match_call(axiom, term)
+        if values is None and (picks := self._outer_picks):
+            pattern = replace_terms(axiom.pattern, {pick: pick.domains[0] for pick in picks})
+            values = _match_call(replace(axiom, pattern=pattern), term)
+            sets = {ref(v) for v in axiom.variables}.intersection(pick.domains[0] for pick in picks)
+            values = values and {v: builtin("{}", e) if ref(v) in sets else e for v, e in values.items()}
         return values if values is not None and len(values) == len(axiom.variables) else None
 
     def apply_to(self, values: Mapping[Symbol, Term], collection: Term) -> Term:
@@ -148,8 +162,11 @@ class SumDefinition(Struct, frozen=True):
         linked = self.instantiate_lemma({variable: ref(variable) for variable in variables}, lemmas)
         premise = _generalise_link(next(iter(children(linked.term))))
         fact = apply_lemma(linked, premise)
+        fact = rules.instantiate(rules.generalise(fact, bounds), [values[variable] for variable in variables])
+        if self._outer_picks:
+            fact = _pick_from_singletons(fact, lemmas)
         return read_sum_fact(
-            rules.instantiate(rules.generalise(fact, bounds), [values[variable] for variable in variables]),
+            fact,
             is_over_set=self.fold.removal.over == "set",
             links=(self.unfolding.termination_condition, *premise.hypotheses),
         )
@@ -187,16 +204,34 @@ def _match_call(axiom: Axiom, term: Term) -> Mapping[Symbol, Term] | None:
     return values
 
 
+def _is_pick(term: Term) -> TypeGuard[Bind]:
+    return is_choose(term) and is_builtin(term.body, "TRUE") and bool(term.domains)
+
+
+def _pick_from_singletons(fact: Fact, lemmas: Lemmas) -> Fact:
+    equations = []
+    for pick in dict.fromkeys(filter(_is_pick, subterms(fact.term))):
+        (domain,) = pick.domains
+        if is_builtin(domain, "{}") and len(domain.args) == 1 and pick.free <= fact.term.free:
+            equation = lemmas.instance("PickOfSingleton", *domain.args)
+            equations.append(_spell_as(equation, builtin("=", pick, *domain.args)))
+    return rules.rewrite(fact, equations)
+
+
 def apply_lemma(lemma: Fact, *premises: Fact) -> Fact:
     """Modus ponens, for premises whose bound variables may have other names than in the lemma."""
     for premise in premises:
         wanted, _ = children(lemma.term)
-        # The kernel renames only in closed formulas.
-        bounds = [Bound(variable, None) for variable in free_variables(wanted)]
-        closed = rules.generalise(premise, bounds)
-        renamed = rules.rewrite(closed, [rules.renaming(closed.term, forall(bounds, wanted))])
-        lemma = rules.modus_ponens(lemma, rules.instantiate(renamed, [ref(b.symbol) for b in bounds]))
+        lemma = rules.modus_ponens(lemma, _spell_as(premise, wanted))
     return lemma
+
+
+def _spell_as(fact: Fact, wanted: Term) -> Fact:
+    """The fact with other names for its bound variables.  The kernel renames only in closed formulas."""
+    bounds = [Bound(variable, None) for variable in free_variables(wanted)]
+    closed = rules.generalise(fact, bounds)
+    renamed = rules.rewrite(closed, [rules.renaming(closed.term, forall(bounds, wanted))])
+    return rules.instantiate(renamed, [ref(bound.symbol) for bound in bounds])
 
 
 def read_sum(unfolding: Unfolding) -> SumDefinition | None:

@@ -15,7 +15,7 @@ from typing import Final
 from tlaverify.encodings.cardinality import CARDINALITY, FINITE, derive_size, simplify_domains
 from tlaverify.encodings.changes import Changes, list_places
 from tlaverify.encodings.instances import list_closed_calls
-from tlaverify.encodings.laws import BAGS, SIZES, Triggers
+from tlaverify.encodings.laws import BAGS, CHOICES, SIZES, Triggers, instantiate_laws
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.patterns import Aliases
 from tlaverify.encodings.sites import Site, add_bound, drop_unused_bounds, generalise, list_sites
@@ -34,6 +34,7 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import beta, canonical, children, replace_terms, substitute, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_filter, is_function
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Binder, Bound, Num, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.obligations.recursion import Unfolding
 
@@ -112,6 +113,9 @@ class _Chooser:
     def relate_counts(self) -> Iterator[Fact]:
         for site in islice(filter(self._is_changed_count, self._list_outer()), _MAX_COUNTS):
             self._relate([site])
+        for call in list_closed_calls([self._goal]):
+            if call.op == FINITE:
+                self._keep_finite(*call.args)
         return self._list_facts()
 
     def _list_outer(self) -> Iterator[Site]:
@@ -128,6 +132,8 @@ class _Chooser:
             for link in reversed(links):
                 fact = rules.imply(link, fact) if link in fact.hypotheses else fact
             yield fact
+            for link in links:  # a fold from the left picks the greatest index
+                yield from instantiate_laws(replace(CHOICES, is_open=True), (), link, self._lemmas)
 
     def _is_sum(self, term: Term) -> bool:
         if self._sizes and self._sizes.is_site(term):
@@ -136,14 +142,23 @@ class _Chooser:
 
     def _is_changed_count(self, site: Site) -> bool:
         """``cardinality`` knows the sizes of variables, and compares two closed sets that differ by one."""
-        before = _remove_primes(site.term)
-        (counted,) = children(site.term) if is_count(site.term) else (None,)
-        if counted is None or before == site.term or is_builtin(counted, "'"):
+        if not is_count(site.term):
             return False
-        pair = [Changes(one, self._aliases, self._derive_sum) for one in (counted, *children(before))]
-        places = list_places(pair, (), site.term.free)
-        steps = len(places) + pair[1].is_shifted_to(pair[0])
-        return steps > (before in self._calls) or any(map(self._is_sum, subterms(counted)))
+        (counted,) = site.term.args
+        if any(map(self._is_sum, subterms(counted))):
+            return True
+        if is_builtin(counted, "'") or (before := _remove_primes(counted)) == counted:
+            return False
+        old, new = (Changes(one, self._aliases, self._derive_sum) for one in (before, counted))
+        steps = len(list_places((old, new), (), counted.free)) + old.is_shifted_to(new)
+        return steps > (1 if Apply(site.term.op, (before,)) in self._calls else 0)
+
+    def _keep_finite(self, after: Term) -> None:
+        """A set stays finite if a step adds a few elements, however it is written."""
+        sets = _remove_primes(after), after
+        changes = [Changes(one, self._aliases, self._derive_sum) for one in sets]
+        if len(places := list_places(changes, (), frozenset())) > 1:
+            self._facts.append(self._lemmas.instance("FiniteIfExtended", *sets, *_repeat_places(places)))
 
     def _relate(self, sites: Iterable[Site]) -> None:
         """State the laws of sums that may be related, after those of the sums inside them."""
@@ -248,7 +263,7 @@ class _Chooser:
         return None if is_finite or self._read_changes(one).sequences else whole
 
     def _compare_sums(self, pair: Sequence[Sum], places: Sequence[Term], bounds: tuple[Bound, ...]) -> None:
-        three = [*islice(cycle(places or [Num(0)]), _PLACES)]
+        three = _repeat_places(places)
         orders = [*permutations(pair)]
         laws: list[_Law] = [
             ("SumShifted", (one, other), ())
@@ -313,6 +328,10 @@ def _chain_conditions(lemma: Fact, sums: Sequence[Sum], lemmas: Lemmas) -> Fact:
         premises, rest = children(fact.term)
         fact = apply_lemma(lemmas.instance("Chained", one.condition, premises, *children(rest)), one.fact, fact)
     return fact
+
+
+def _repeat_places(places: Sequence[Term]) -> list[Term]:
+    return [*islice(cycle(places or [Num(0)]), _PLACES)]
 
 
 def _remove_primes(term: Term) -> Term:

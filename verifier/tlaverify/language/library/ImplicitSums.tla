@@ -99,6 +99,10 @@ LEMMA FiniteIfExtended ==
   ASSUME NEW S, NEW T, NEW x, NEW y, NEW z
   PROVE  IsFiniteSet(S) /\ (\A i \in T : i = x \/ i = y \/ i = z \/ i \in S) => IsFiniteSet(T)
 
+LEMMA PickOfSingleton ==
+  ASSUME NEW e
+  PROVE  (CHOOSE x \in {e} : TRUE) = e
+
 (* This joins a law with the fact that a term is a sum.  The kernel's rules  *)
 (* do that only for formulas without free variables.                         *)
 LEMMA Chained ==
