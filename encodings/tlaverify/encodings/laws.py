@@ -58,6 +58,7 @@ COUNTS: Final = LawSet("ImplicitCounts", frozenset({"Len", "DOMAIN"}), 16, gener
 CHOICES: Final = LawSet("ImplicitChoices", frozenset({"CHOOSE", "\\E", "[->]"}), 12)
 SEQUENCES: Final = LawSet("ImplicitSequences", frozenset({"Seq", "Len"}), 8)
 POWERS: Final = LawSet("ImplicitPowers", frozenset({"^"}), 48, generations=1)
+PICKS: Final = LawSet("ImplicitPicks", frozenset({"CHOOSE"}), 6, is_open=True)
 SIZES: Final = LawSet("ImplicitSizes", frozenset({"Cardinality", "IsFiniteSet", "BagCardinality"}), 0)
 """These say that a term is a sum.  They get into a query only through the laws that ``sums`` derives."""
 

@@ -15,7 +15,7 @@ from typing import Final
 from tlaverify.encodings.cardinality import CARDINALITY, FINITE, derive_size, simplify_domains
 from tlaverify.encodings.changes import Changes, list_places
 from tlaverify.encodings.instances import list_closed_calls
-from tlaverify.encodings.laws import BAGS, CHOICES, SIZES, Triggers, instantiate_laws
+from tlaverify.encodings.laws import BAGS, PICKS, SIZES, Triggers, instantiate_laws
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.patterns import Aliases
 from tlaverify.encodings.sites import Site, add_bound, drop_unused_bounds, generalise, list_sites
@@ -33,9 +33,8 @@ from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import beta, canonical, children, replace_terms, substitute, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.shapes import is_filter, is_function
-from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Binder, Bound, Num, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.shapes import is_choose, is_filter, is_function, is_universal
+from tlaverify.kernel.term import Apply, Binder, Bound, Num, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
 from tlaverify.obligations.recursion import Unfolding
 
 _MAX_SUMS: Final = 10
@@ -132,8 +131,8 @@ class _Chooser:
             for link in reversed(links):
                 fact = rules.imply(link, fact) if link in fact.hypotheses else fact
             yield fact
-            for link in links:  # a fold from the left picks the greatest index
-                yield from instantiate_laws(replace(CHOICES, is_open=True), (), link, self._lemmas)
+            if ordered := [link for link in links if any(map(_is_ordered_pick, subterms(link)))]:
+                yield from instantiate_laws(PICKS, (), conjunction(ordered), self._lemmas)
 
     def _is_sum(self, term: Term) -> bool:
         if self._sizes and self._sizes.is_site(term):
@@ -249,18 +248,15 @@ class _Chooser:
         constants = [] if one.is_count else _list_constant_summands(one, self._calls)
         if one.is_over_set or constants:
             facts = [*derive_size(simplify_domains(one.indices), self._lemmas)]
-            if whole := self._find_open_superset(one):
-                facts.insert(0, self._lemmas.instance("FiniteIfCovered", whole))
+            if not self._is_plainly_finite(one):
+                facts.insert(0, self._lemmas.instance("FiniteIfCovered", _remove_filters(one.indices)))
             self._facts += (generalise(fact, bounds) for fact in facts)
         self._state([("SumBounds", [one], ()), *(("SumOfEquals", [one], [c]) for c in constants)], bounds)
 
-    def _find_open_superset(self, one: Sum) -> Term | None:
-        """The indices without their filters, unless they are plainly finite."""
-        whole = simplify_domains(one.indices)
-        while is_filter(whole) and whole.domains:
-            (whole,) = whole.domains
-        is_finite = is_builtin_of(whole, ("..", "{}")) or Apply(FINITE, (whole,)) in self._known
-        return None if is_finite or self._read_changes(one).sequences else whole
+    def _is_plainly_finite(self, one: Sum) -> bool:
+        whole = _remove_filters(one.indices)
+        is_listed = is_builtin_of(whole, ("..", "{}")) or bool(self._read_changes(one).sequences)
+        return is_listed or Apply(FINITE, (whole,)) in self._known
 
     def _compare_sums(self, pair: Sequence[Sum], places: Sequence[Term], bounds: tuple[Bound, ...]) -> None:
         three = _repeat_places(places)
@@ -274,10 +270,11 @@ class _Chooser:
             laws.append(("SumChanged", pair, three))
         laws += (("SumDominated", order, ()) for order in orders if not pair[0].is_count)
         self._state(laws, bounds)
-        sets = [*filter(None, map(self._find_open_superset, pair))]
-        if places and len({*sets}) == len(pair):
-            facts = (self._lemmas.instance("FiniteIfExtended", *two, *three) for two in permutations(sets))
-            self._facts += (generalise(fact, bounds) for fact in facts)
+        for order in orders:
+            first, second = (_remove_filters(one.indices) for one in order)
+            if places and first != second and not self._is_plainly_finite(order[1]):
+                fact = self._lemmas.instance("FiniteIfExtended", first, second, *three)
+                self._facts.append(generalise(fact, bounds))
 
     def _list_divisions(
         self, sums: Iterable[Sum]
@@ -332,6 +329,15 @@ def _chain_conditions(lemma: Fact, sums: Sequence[Sum], lemmas: Lemmas) -> Fact:
 
 def _repeat_places(places: Sequence[Term]) -> list[Term]:
     return [*islice(cycle(places or [Num(0)]), _PLACES)]
+
+
+def _remove_filters(indices: Term) -> Term:
+    whole = simplify_domains(indices)
+    return _remove_filters(whole.domains[0]) if is_filter(whole) and whole.domains else whole
+
+
+def _is_ordered_pick(term: Term) -> bool:
+    return is_choose(term) and is_universal(term.body)
 
 
 def _remove_primes(term: Term) -> Term:
