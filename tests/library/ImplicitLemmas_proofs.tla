@@ -304,4 +304,21 @@ LEMMA EndsOfConcatenation_proof ==
 <1>1. s = <<>> => s \o t = t OBVIOUS
 <1>2. s # <<>> => Tail(s \o t) = Tail(s) \o t OBVIOUS
 <1> QED BY <1>1, <1>2
+
+LEMMA DifferSomewhere_proof ==
+  ASSUME NEW f, NEW g
+  PROVE  f # g => \E x : ~ /\ f = [i \in DOMAIN f |-> f[i]] /\ g = [i \in DOMAIN g |-> g[i]]
+                           /\ x \in DOMAIN f <=> x \in DOMAIN g
+                           /\ x \in DOMAIN f /\ x \in DOMAIN g => f[x] = g[x]
+<1> SUFFICES ASSUME f = [i \in DOMAIN f |-> f[i]], g = [i \in DOMAIN g |-> g[i]],
+                    \A x : (x \in DOMAIN f <=> x \in DOMAIN g) /\ (x \in DOMAIN f /\ x \in DOMAIN g => f[x] = g[x])
+             PROVE  f = g
+  OBVIOUS
+<1> QED BY DOMAIN f = DOMAIN g
+
+LEMMA AgreeEverywhere_proof ==
+  ASSUME NEW f, NEW g, NEW x
+  PROVE  f = g => /\ x \in DOMAIN f <=> x \in DOMAIN g
+                  /\ x \in DOMAIN f /\ x \in DOMAIN g => f[x] = g[x]
+OBVIOUS
 =============================================================================

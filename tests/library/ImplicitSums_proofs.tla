@@ -101,29 +101,45 @@ LEMMA Positive == ASSUME NEW f, NEW S, Summable(f, S), \A i \in S : f[i] >= 0 PR
 <1> QED BY <1>2, <1>3, <1>4, FS_CardinalityType
 
 LEMMA Moved ==
+  ASSUME NEW f, NEW g, NEW S \in SUBSET Int, NEW U \in SUBSET Int, NEW k \in Int, Summable(f, S), Summable(g, U),
+         \A i \in S : i + k \in U /\ f[i] = g[i + k], \A j \in U : j - k \in S
+  PROVE  SumOn(f, S) = SumOn(g, U)
+<1> DEFINE Up(T) == {j \in U : j - k \in T}
+           P(T) == SumOn(f, T) = SumOn(g, Up(T))
+<1>1. ASSUME NEW T \in SUBSET S, \A R \in (SUBSET T) \ {T} : P(R) PROVE P(T)
+  <2>1. CASE T = {} BY <2>1, Up(T) = {}, Empty
+  <2>2. ASSUME NEW x \in T PROVE P(T)
+    <3>1. Up(T) \in SUBSET U /\ x + k \in Up(T) /\ Up(T) \ {x + k} = Up(T \ {x}) /\ f[x] = g[x + k] OBVIOUS
+    <3> HIDE DEF Up
+    <3>2. Summable(f, T) /\ Summable(g, Up(T)) BY ONLY T \in SUBSET S, Summable(f, S), Summable(g, U), <3>1, Subset
+    <3>3. P(T \ {x}) BY ONLY <1>1, x \in T
+    <3>4. SumOn(f, T) = f[x] + SumOn(f, T \ {x}) BY ONLY <3>2, x \in T, Remove
+    <3>5. SumOn(g, Up(T)) = g[x + k] + SumOn(g, Up(T) \ {x + k}) BY ONLY <3>1, <3>2, Remove
+    <3> QED BY ONLY <3>1, <3>3, <3>4, <3>5
+  <2> QED BY ONLY <2>1, <2>2
+<1>2. P(S)
+  <2> HIDE DEF P
+  <2> QED BY ONLY <1>1, Summable(f, S), FS_WFInduction DEF Summable
+<1>3. Up(S) = U BY ONLY \A j \in U : j - k \in S
+<1> HIDE DEF Up
+<1> QED BY ONLY <1>2, <1>3
+
+LEMMA MovedInterval ==
   ASSUME NEW f, NEW g, NEW k \in Nat, NEW n \in Nat, \A i \in 1 .. n : f[i] \in Int /\ f[i] = g[i + k]
   PROVE  SumOn(f, 1 .. n) = SumOn(g, k + 1 .. k + n)
-<1> DEFINE P(m) == m <= n => SumOn(f, 1 .. m) = SumOn(g, k + 1 .. k + m)
-<1>1. P(0) BY 1 .. 0 = {}, k + 1 .. k + 0 = {}, Empty
-<1>2. ASSUME NEW m \in Nat, P(m), m + 1 <= n PROVE P(m + 1)
-  <2> DEFINE S == 1 .. m + 1
-             T == k + 1 .. k + (m + 1)
-  <2>1. \A j \in T : j - k \in 1 .. n /\ (j - k) + k = j BY <1>2
-  <2>2. \A j \in T : g[j] = f[j - k] /\ f[j - k] \in Int BY <2>1
-  <2>3. Summable(f, S) /\ Summable(g, T) BY <1>2, <2>2, FS_Interval DEF Summable
-  <2>4. m + 1 \in S /\ m + 1 + k \in T /\ S \ {m + 1} = 1 .. m /\ T \ {m + 1 + k} = k + 1 .. k + m OBVIOUS
-  <2>5. f[m + 1] = g[m + 1 + k] BY <1>2
-  <2>6. SumOn(f, S) = SumOn(g, T)
-    <3> HIDE DEF S, T
-    <3>1. SumOn(f, S) = f[m + 1] + SumOn(f, S \ {m + 1}) BY <2>3, <2>4, Remove
-    <3>2. SumOn(g, T) = g[m + 1 + k] + SumOn(g, T \ {m + 1 + k}) BY <2>3, <2>4, Remove
-    <3> QED BY <1>2, <2>4, <2>5, <3>1, <3>2
-  <2> QED BY <2>6
-<1>3. \A m \in Nat : P(m) => P(m + 1) BY <1>2
-<1>4. \A m \in Nat : P(m)
-  <2> HIDE DEF P
-  <2> QED BY <1>1, <1>3, NatInduction
-<1> QED BY <1>4
+<1> DEFINE S == 1 .. n
+           U == k + 1 .. k + n
+<1>1. \A j \in U : j - k \in S /\ (j - k) + k = j OBVIOUS
+<1>2. \A j \in U : g[j] = f[j - k] /\ f[j - k] \in Int BY <1>1
+<1>3. Summable(f, S) /\ Summable(g, U) BY <1>2, FS_Interval DEF Summable
+<1>4. /\ S \in SUBSET Int /\ U \in SUBSET Int /\ k \in Int
+      /\ \A i \in S : i + k \in U /\ f[i] = g[i + k]
+      /\ \A j \in U : j - k \in S
+  OBVIOUS
+<1>5. SumOn(f, S) = SumOn(g, U)
+  <2> HIDE DEF S, U
+  <2> QED BY ONLY <1>3, <1>4, Moved
+<1> QED BY <1>5
 
 -----------------------------------------------------------------------------
 LEMMA SumOfSet_proof ==
@@ -225,7 +241,7 @@ LEMMA SumOfList_proof ==
   <2>6. SumOn(Terms(Rest(r)), 1 .. n) = SumOn(Terms(r), d + 1 .. d + n)
     <3>1. PICK k \in Nat : k = d BY <2>3
     <3>2. \A i \in 1 .. n : Terms(Rest(r))[i] \in Int /\ Terms(Rest(r))[i] = Terms(r)[i + k] BY <2>5, <3>1
-    <3>3. SumOn(Terms(Rest(r)), 1 .. n) = SumOn(Terms(r), k + 1 .. k + n) BY <3>2, Moved
+    <3>3. SumOn(Terms(Rest(r)), 1 .. n) = SumOn(Terms(r), k + 1 .. k + n) BY <3>2, MovedInterval
     <3> QED BY <3>1, <3>3
   <2>7. Summable(Terms(r), 1 .. n + 1) BY <1>2, <2>1, FS_Interval DEF Summable
   <2>8. (1 .. n + 1) \ {x} = d + 1 .. d + n /\ Terms(r)[x] = t(Pick(r)) BY <1>2, <2>1, <2>3, <2>4
@@ -368,22 +384,18 @@ LEMMA SumBounds_proof ==
   ASSUME NEW t(_), NEW v, NEW a, NEW S
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
            /\ v \in Int
-           /\ (\A i \in S : t(i) >= 0) => v >= a /\ \A i \in S : a + t(i) <= v
+           /\ (\A i \in S : t(i) >= 0) => v >= a
            /\ (\A i \in S : t(i) = 0) => v = a
 <1> DEFINE f == [i \in S |-> t(i)]
 <1> HAVE IsSum(v, a, f, S)
 <1>1. \A i \in S : f[i] = t(i) OBVIOUS
 <1>2. Summable(f, S) /\ IsFiniteSet(S) /\ a \in Int /\ SumOn(f, S) \in Int /\ v = a + SumOn(f, S) BY Open
 <1> HIDE DEF f
-<1>3. ASSUME \A i \in S : f[i] >= 0, NEW x \in S PROVE a + f[x] <= v
-  <2>1. Summable(f, S \ {x}) BY <1>2, Remove
-  <2>2. SumOn(f, S \ {x}) >= 0 BY <1>3, <2>1, Positive
-  <2> QED BY <1>2, <2>2, Remove
-<1>4. ASSUME \A i \in S : f[i] >= 0 PROVE v >= a BY <1>2, <1>4, Positive
-<1>5. ASSUME \A i \in S : f[i] = 0 PROVE v = a
-  <2>1. SumOn(f, S) = 0 * Cardinality(S) BY <1>2, <1>5, Constant
+<1>3. ASSUME \A i \in S : f[i] >= 0 PROVE v >= a BY <1>2, <1>3, Positive
+<1>4. ASSUME \A i \in S : f[i] = 0 PROVE v = a
+  <2>1. SumOn(f, S) = 0 * Cardinality(S) BY <1>2, <1>4, Constant
   <2> QED BY <1>2, <2>1, FS_CardinalityType
-<1> QED BY <1>1, <1>2, <1>3, <1>4, <1>5
+<1> QED BY <1>1, <1>2, <1>3, <1>4
 
 LEMMA SumOfEquals_proof ==
   ASSUME NEW t(_), NEW v, NEW a, NEW S, NEW c
@@ -404,42 +416,85 @@ LEMMA Peel ==
 <1>2. CASE x \notin S BY <1>2, S \ {x} = S, Integer
 <1> QED BY <1>1, <1>2
 
-LEMMA PeelTwo ==
-  ASSUME NEW v, NEW a, NEW f, NEW S, NEW x, NEW y, NEW U, IsSum(v, a, f, S), U = (S \ {x}) \ {y}
-  PROVE  /\ Summable(f, U) /\ SumOn(f, U) \in Int /\ a \in Int /\ (x \in S => f[x] \in Int) /\ (y \in S => f[y] \in Int)
-         /\ v = a + (IF x \in S THEN f[x] ELSE 0) + (IF y \in S /\ y # x THEN f[y] ELSE 0) + SumOn(f, U)
+LEMMA PeelThree ==
+  ASSUME NEW v, NEW a, NEW f, NEW S, NEW x, NEW y, NEW z, NEW U, IsSum(v, a, f, S), U = ((S \ {x}) \ {y}) \ {z}
+  PROVE  \E p, q, r \in Int : /\ Summable(f, U) /\ SumOn(f, U) \in Int /\ a \in Int
+                              /\ v = a + p + q + r + SumOn(f, U)
+                              /\ p = IF x \in S THEN f[x] ELSE 0
+                              /\ q = IF y \in S /\ y # x THEN f[y] ELSE 0
+                              /\ r = IF z \in S /\ z # x /\ z # y THEN f[z] ELSE 0
 <1>1. Summable(f, S) /\ a \in Int /\ v = a + SumOn(f, S) BY Open
-<1>2. PICK R \in {S \ {x}} : /\ Summable(f, R) /\ (x \in S => f[x] \in Int)
-                             /\ SumOn(f, S) = (IF x \in S THEN f[x] ELSE 0) + SumOn(f, R)
-  BY <1>1, Peel
-<1>3. /\ Summable(f, U) /\ SumOn(f, U) \in Int /\ (y \in R => f[y] \in Int)
-      /\ SumOn(f, R) = (IF y \in R THEN f[y] ELSE 0) + SumOn(f, U)
-  BY <1>2, U = R \ {y}, Peel
-<1> QED BY <1>1, <1>2, <1>3
+<1>2. ASSUME NEW T, NEW e, Summable(f, T)
+      PROVE  \E R : \E p \in Int : /\ R = T \ {e} /\ Summable(f, R) /\ SumOn(f, R) \in Int
+                                   /\ SumOn(f, T) = p + SumOn(f, R) /\ p = IF e \in T THEN f[e] ELSE 0
+  <2> (IF e \in T THEN f[e] ELSE 0) \in Int BY <1>2 DEF Summable
+  <2> WITNESS T \ {e}
+  <2> WITNESS (IF e \in T THEN f[e] ELSE 0) \in Int
+  <2> QED BY ONLY <1>2, Peel
+<1>3. PICK Q : \E p \in Int : /\ Q = S \ {x} /\ Summable(f, Q) /\ SumOn(f, Q) \in Int
+                              /\ SumOn(f, S) = p + SumOn(f, Q) /\ p = IF x \in S THEN f[x] ELSE 0
+  BY ONLY <1>1, <1>2
+<1>4. PICK R : \E p \in Int : /\ R = Q \ {y} /\ Summable(f, R) /\ SumOn(f, R) \in Int
+                              /\ SumOn(f, Q) = p + SumOn(f, R) /\ p = IF y \in Q THEN f[y] ELSE 0
+  BY ONLY <1>3, <1>2
+<1>5. PICK V : \E p \in Int : /\ V = R \ {z} /\ Summable(f, V) /\ SumOn(f, V) \in Int
+                              /\ SumOn(f, R) = p + SumOn(f, V) /\ p = IF z \in R THEN f[z] ELSE 0
+  BY ONLY <1>4, <1>2
+<1>6. U = V BY <1>3, <1>4, <1>5
+<1> QED BY ONLY <1>1, <1>3, <1>4, <1>5, <1>6
 
 LEMMA SumChanged_proof ==
-  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW x, NEW y
+  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW x, NEW y, NEW z
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
-           ((\A i \in S \cup T : i = x \/ i = y \/ (i \in S /\ i \in T /\ t(i) = u(i))) =>
-              /\ v \in Int /\ w \in Int
-              /\ w + a + (IF x \in S THEN t(x) ELSE 0) + (IF y \in S /\ y # x THEN t(y) ELSE 0)
-                   = v + b + (IF x \in T THEN u(x) ELSE 0) + (IF y \in T /\ y # x THEN u(y) ELSE 0)))
+           (/\ \A i \in S : i = x \/ i = y \/ i = z \/ (i \in T /\ t(i) = u(i))
+            /\ \A i \in T : i = x \/ i = y \/ i = z \/ i \in S
+            => /\ v \in Int /\ w \in Int
+               /\ \E tx, ty, tz, ux, uy, uz \in Int :
+                    /\ w + a + tx + ty + tz = v + b + ux + uy + uz
+                    /\ IF x \in S THEN tx = t(x) ELSE tx = 0
+                    /\ IF x \in T THEN ux = u(x) ELSE ux = 0
+                    /\ (ty = t(y) \/ y = x \/ y \notin S) /\ (ty = 0 \/ (y # x /\ y \in S))
+                    /\ (uy = u(y) \/ y = x \/ y \notin T) /\ (uy = 0 \/ (y # x /\ y \in T))
+                    /\ (tz = t(z) \/ z = x \/ z = y \/ z \notin S) /\ (tz = 0 \/ (z # x /\ z # y /\ z \in S))
+                    /\ (uz = u(z) \/ z = x \/ z = y \/ z \notin T) /\ (uz = 0 \/ (z # x /\ z # y /\ z \in T))))
 <1> DEFINE f == [i \in S |-> t(i)]
            g == [i \in T |-> u(i)]
 <1> HAVE IsSum(v, a, f, S)
 <1> HAVE IsSum(w, b, g, T)
 <1>1. (\A i \in S : f[i] = t(i)) /\ (\A i \in T : g[i] = u(i)) OBVIOUS
 <1> HIDE DEF f, g
-<1> HAVE \A i \in S \cup T : i = x \/ i = y \/ (i \in S /\ i \in T /\ t(i) = u(i))
-<1>2. PICK U \in {(S \ {x}) \ {y}} : U = (T \ {x}) \ {y} /\ \A i \in U : f[i] = g[i] BY <1>1
-<1>3. /\ Summable(f, U) /\ SumOn(f, U) \in Int /\ a \in Int /\ (x \in S => f[x] \in Int) /\ (y \in S => f[y] \in Int)
-      /\ v = a + (IF x \in S THEN f[x] ELSE 0) + (IF y \in S /\ y # x THEN f[y] ELSE 0) + SumOn(f, U)
-  BY U = (S \ {x}) \ {y}, PeelTwo
-<1>4. /\ Summable(g, U) /\ SumOn(g, U) \in Int /\ b \in Int /\ (x \in T => g[x] \in Int) /\ (y \in T => g[y] \in Int)
-      /\ w = b + (IF x \in T THEN g[x] ELSE 0) + (IF y \in T /\ y # x THEN g[y] ELSE 0) + SumOn(g, U)
-  BY <1>2, PeelTwo
+<1> HAVE /\ \A i \in S : i = x \/ i = y \/ i = z \/ (i \in T /\ t(i) = u(i))
+         /\ \A i \in T : i = x \/ i = y \/ i = z \/ i \in S
+<1>2. PICK U \in {((S \ {x}) \ {y}) \ {z}} : U = ((T \ {x}) \ {y}) \ {z} /\ \A i \in U : f[i] = g[i] BY <1>1
+<1>3. PICK p, q, r \in Int : /\ Summable(f, U) /\ SumOn(f, U) \in Int /\ a \in Int
+                             /\ v = a + p + q + r + SumOn(f, U)
+                             /\ p = IF x \in S THEN f[x] ELSE 0
+                             /\ q = IF y \in S /\ y # x THEN f[y] ELSE 0
+                             /\ r = IF z \in S /\ z # x /\ z # y THEN f[z] ELSE 0
+  <2>1. IsSum(v, a, f, S) /\ U = ((S \ {x}) \ {y}) \ {z} OBVIOUS
+  <2> QED BY ONLY <2>1, PeelThree
+<1>4. PICK k, l, m \in Int : /\ Summable(g, U) /\ SumOn(g, U) \in Int /\ b \in Int
+                             /\ w = b + k + l + m + SumOn(g, U)
+                             /\ k = IF x \in T THEN g[x] ELSE 0
+                             /\ l = IF y \in T /\ y # x THEN g[y] ELSE 0
+                             /\ m = IF z \in T /\ z # x /\ z # y THEN g[z] ELSE 0
+  <2>1. IsSum(w, b, g, T) /\ U = ((T \ {x}) \ {y}) \ {z} BY <1>2
+  <2> QED BY ONLY <2>1, PeelThree
 <1>5. SumOn(f, U) = SumOn(g, U) BY <1>2, <1>3, Equal
-<1> QED BY <1>1, <1>3, <1>4, <1>5
+<1>6. v \in Int /\ w \in Int /\ w + a + p + q + r = v + b + k + l + m BY <1>3, <1>4, <1>5
+<1> DEFINE Summands(tx, ty, tz, ux, uy, uz) ==
+      /\ w + a + tx + ty + tz = v + b + ux + uy + uz
+      /\ IF x \in S THEN tx = t(x) ELSE tx = 0
+      /\ IF x \in T THEN ux = u(x) ELSE ux = 0
+      /\ (ty = t(y) \/ y = x \/ y \notin S) /\ (ty = 0 \/ (y # x /\ y \in S))
+      /\ (uy = u(y) \/ y = x \/ y \notin T) /\ (uy = 0 \/ (y # x /\ y \in T))
+      /\ (tz = t(z) \/ z = x \/ z = y \/ z \notin S) /\ (tz = 0 \/ (z # x /\ z # y /\ z \in S))
+      /\ (uz = u(z) \/ z = x \/ z = y \/ z \notin T) /\ (uz = 0 \/ (z # x /\ z # y /\ z \in T))
+<1>7. Summands(p, q, r, k, l, m) BY <1>1, <1>3, <1>4, <1>6
+<1>8. \E tx, ty, tz, ux, uy, uz \in Int : Summands(tx, ty, tz, ux, uy, uz)
+  <2> HIDE DEF Summands
+  <2> QED BY <1>7
+<1> QED BY <1>6, <1>8
 
 LEMMA SumDominated_proof ==
   ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T
@@ -494,26 +549,140 @@ LEMMA SumDivided_proof ==
 <1> QED BY <1>1, <1>3, SumOn(g, T) = SumOn(h, U \ S), Parts
 
 LEMMA SumConcatenated_proof ==
-  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW z, NEW c, NEW U,
-         NEW m, NEW n, NEW k
+  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW z, NEW c, NEW U, NEW m
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
            (IsSum(z, c, [i \in U |-> s(i)], U) =>
-             (/\ m \in Nat /\ n \in Nat /\ k = m + n /\ S = 1 .. m /\ T = 1 .. n /\ U = 1 .. k
-              /\ \A i \in S : t(i) = s(i)
-              /\ \A i \in T : u(i) = s(i + m)
+             (/\ m \in Nat
+              /\ \A i \in S : i \in 1 .. m /\ i \in U /\ t(i) = s(i)
+              /\ \A i \in T : i \in Nat \ {0} /\ i + m \in U /\ u(i) = s(i + m)
+              /\ \A i \in U : i \in Int /\ (i \in S \/ i - m \in T)
               => v \in Int /\ w \in Int /\ z = v + w + c - a - b)))
 <1> DEFINE f == [i \in S |-> t(i)]
            g == [i \in T |-> u(i)]
            h == [i \in U |-> s(i)]
-<1>1. SUFFICES ASSUME IsSum(v, a, f, S), IsSum(w, b, g, T), IsSum(z, c, h, U),
-                      m \in Nat, n \in Nat, S = 1 .. m, T = 1 .. n, U = 1 .. m + n,
-                      \A i \in S : f[i] = h[i], \A i \in T : g[i] = h[i + m]
+<1> HAVE IsSum(v, a, f, S)
+<1> HAVE IsSum(w, b, g, T)
+<1> HAVE IsSum(z, c, h, U)
+<1>1. (\A i \in S : f[i] = t(i)) /\ (\A i \in T : g[i] = u(i)) /\ (\A i \in U : h[i] = s(i)) OBVIOUS
+<1> HIDE DEF f, g, h
+<1>2. SUFFICES ASSUME m \in Nat, \A i \in S : i \in 1 .. m /\ i \in U /\ t(i) = s(i),
+                      \A i \in T : i \in Nat \ {0} /\ i + m \in U /\ u(i) = s(i + m),
+                      \A i \in U : i \in Int /\ (i \in S \/ i - m \in T)
                PROVE  v \in Int /\ w \in Int /\ z = v + w + c - a - b
   OBVIOUS
+<1>3. /\ S \subseteq U /\ T \in SUBSET Int /\ U \ S \in SUBSET Int /\ m \in Int
+      /\ \A i \in S : f[i] = h[i]
+      /\ \A i \in T : i + m \in U \ S /\ g[i] = h[i + m]
+      /\ \A j \in U \ S : j - m \in T
+  BY <1>1, <1>2
+<1>4. Summable(g, T) /\ Summable(h, U) BY Open
+<1>5. Summable(h, U \ S) BY <1>4, U \ S \in SUBSET U, Subset
+<1>6. SumOn(g, T) = SumOn(h, U \ S) BY ONLY <1>3, <1>4, <1>5, Moved
+<1>7. S \subseteq U /\ \A i \in S : f[i] = h[i] BY ONLY <1>3
+<1> QED BY <1>6, <1>7, Parts
+
+LEMMA SumAboveSummands_proof ==
+  ASSUME NEW t(_), NEW v, NEW a, NEW S
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
+           ((\A i \in S : t(i) >= 0) => v \in Int /\ \A i \in S : a + t(i) <= v)
+<1> DEFINE f == [i \in S |-> t(i)]
+<1> HAVE IsSum(v, a, f, S)
+<1>1. \A i \in S : f[i] = t(i) OBVIOUS
+<1>2. Summable(f, S) /\ a \in Int /\ SumOn(f, S) \in Int /\ v = a + SumOn(f, S) BY Open
+<1> HIDE DEF f
+<1>3. ASSUME \A i \in S : f[i] >= 0, NEW x \in S PROVE a + f[x] <= v
+  <2>1. Summable(f, S \ {x}) BY <1>2, Remove
+  <2>2. SumOn(f, S \ {x}) >= 0 BY <1>3, <2>1, Positive
+  <2> QED BY <1>2, <2>2, Remove
+<1> QED BY <1>1, <1>2, <1>3
+
+LEMMA SumShifted_proof ==
+  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
+           (/\ \A i \in T : i \in Nat \ {0} /\ i + 1 \in S /\ u(i) = t(i + 1)
+            /\ \A i \in S : i \in Int /\ (i = 1 \/ i - 1 \in T)
+            => /\ v \in Int /\ w \in Int
+               /\ IF 1 \in S THEN v + b = w + a + t(1) ELSE v + b = w + a))
+<1> DEFINE f == [i \in S |-> t(i)]
+           g == [i \in T |-> u(i)]
+<1> HAVE IsSum(v, a, f, S)
+<1> HAVE IsSum(w, b, g, T)
+<1>1. (\A i \in S : f[i] = t(i)) /\ (\A i \in T : g[i] = u(i)) OBVIOUS
+<1> HIDE DEF f, g
+<1>2. SUFFICES ASSUME \A i \in T : i \in Nat \ {0} /\ i + 1 \in S /\ u(i) = t(i + 1),
+                      \A i \in S : i \in Int /\ (i = 1 \/ i - 1 \in T)
+               PROVE  v \in Int /\ w \in Int /\ IF 1 \in S THEN v + b = w + a + t(1) ELSE v + b = w + a
+  OBVIOUS
+<1>3. /\ T \in SUBSET Int /\ S \ {1} \in SUBSET Int /\ 1 \in Int
+      /\ \A i \in T : i + 1 \in S \ {1} /\ g[i] = f[i + 1]
+      /\ \A j \in S \ {1} : j - 1 \in T
+  BY <1>1, <1>2
+<1>4. Summable(f, S) /\ a \in Int /\ v = a + SumOn(f, S) BY Open
+<1>5. Summable(g, T) /\ b \in Int /\ w = b + SumOn(g, T) BY Open
+<1>6. /\ Summable(f, S \ {1}) /\ SumOn(f, S \ {1}) \in Int /\ (1 \in S => f[1] \in Int)
+      /\ SumOn(f, S) = (IF 1 \in S THEN f[1] ELSE 0) + SumOn(f, S \ {1})
+  BY <1>4, Peel
+<1>7. SumOn(g, T) = SumOn(f, S \ {1}) BY ONLY <1>3, <1>5, <1>6, Moved
+<1> QED BY <1>1, <1>4, <1>5, <1>6, <1>7
+
+LEMMA FiniteSubset_proof ==
+  ASSUME NEW S, NEW T
+  PROVE  IsFiniteSet(T) /\ S \subseteq T => IsFiniteSet(S)
+BY FS_Subset
+
+LEMMA FinitePairs_proof ==
+  ASSUME NEW S, NEW T
+  PROVE  IsFiniteSet(S) /\ IsFiniteSet(T) => IsFiniteSet(S \X T)
+BY FS_Product
+
+LEMMA FiniteByKeys_proof ==
+  ASSUME NEW Key(_), NEW S, NEW T
+  PROVE  IsFiniteSet(T) /\ (\A x \in S : Key(x) \in T) /\ (\A x, y \in S : Key(x) = Key(y) => x = y) => IsFiniteSet(S)
+<1> HAVE IsFiniteSet(T) /\ (\A x \in S : Key(x) \in T) /\ (\A x, y \in S : Key(x) = Key(y) => x = y)
+<1>1. [x \in S |-> Key(x)] \in Injection(S, T) BY DEF Injection, IsInjective
+<1> QED BY <1>1, FS_Injection
+
+LEMMA FiniteIfExtended_proof ==
+  ASSUME NEW S, NEW T, NEW x, NEW y, NEW z
+  PROVE  IsFiniteSet(S) /\ (\A i \in T : i = x \/ i = y \/ i = z \/ i \in S) => IsFiniteSet(T)
+<1> HAVE IsFiniteSet(S) /\ (\A i \in T : i = x \/ i = y \/ i = z \/ i \in S)
+<1>1. PICK P \in {S \cup {x}} : IsFiniteSet(P) BY FS_AddElement
+<1>2. PICK Q \in {P \cup {y}} : IsFiniteSet(Q) BY <1>1, FS_AddElement
+<1>3. PICK R \in {Q \cup {z}} : IsFiniteSet(R) BY <1>2, FS_AddElement
+<1> QED BY <1>3, T \in SUBSET R, FS_Subset
+
+LEMMA PickOfSingleton_proof ==
+  ASSUME NEW e
+  PROVE  (CHOOSE x \in {e} : TRUE) = e
+OBVIOUS
+
+LEMMA Chained_proof ==
+  ASSUME NEW Condition, NEW Premises, NEW Sum, NEW Law
+  PROVE  (Condition => Sum) => ((Premises => (Sum => Law)) => (Premises /\ Condition => Law))
+OBVIOUS
+
+LEMMA SumAdded_proof ==
+  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW w, NEW z, NEW S
+  PROVE  IsSum(v, 0, [i \in S |-> t(i)], S) => (IsSum(w, 0, [i \in S |-> u(i)], S) =>
+           (IsSum(z, 0, [i \in S |-> s(i)], S) => ((\A i \in S : s(i) = t(i) + u(i)) => z = v + w)))
+<1> DEFINE f == [i \in S |-> t(i)]
+           g == [i \in S |-> u(i)]
+           h == [i \in S |-> s(i)]
+           P(T) == SumOn(h, T) = SumOn(f, T) + SumOn(g, T)
+<1>1. SUFFICES ASSUME IsSum(v, 0, f, S), IsSum(w, 0, g, S), IsSum(z, 0, h, S), \A i \in S : h[i] = f[i] + g[i]
+               PROVE  z = v + w
+  OBVIOUS
 <1> HIDE DEF f, g, h
-<1>2. \A i \in 1 .. n : g[i] \in Int /\ g[i] = h[i + m] BY <1>1 DEF IsSum
-<1>3. SumOn(g, 1 .. n) = SumOn(h, m + 1 .. m + n) BY m \in Nat, n \in Nat, <1>1, <1>2, Moved
-<1>4. S \subseteq U /\ U \ S = m + 1 .. m + n BY <1>1
-<1>5. SumOn(g, T) = SumOn(h, U \ S) BY <1>1, <1>3, <1>4
-<1> QED BY <1>1, <1>4, <1>5, Parts
+<1>2. Summable(f, S) /\ Summable(g, S) /\ Summable(h, S) /\ IsFiniteSet(S) BY <1>1, Open
+<1>3. ASSUME NEW T \in SUBSET S, \A U \in (SUBSET T) \ {T} : P(U) PROVE P(T)
+  <2>1. CASE T = {} BY <2>1, Empty
+  <2>2. ASSUME NEW x \in T PROVE P(T)
+    <3>1. Summable(f, T) /\ Summable(g, T) /\ Summable(h, T) BY <1>2, Subset
+    <3>2. P(T \ {x}) /\ h[x] = f[x] + g[x] BY <1>1, <1>3
+    <3> QED BY <3>1, <3>2, Remove
+  <2> QED BY <2>1, <2>2
+<1>4. P(S)
+  <2> HIDE DEF P
+  <2> QED BY <1>2, <1>3, FS_WFInduction
+<1> QED BY <1>1, <1>4, Open
 =============================================================================

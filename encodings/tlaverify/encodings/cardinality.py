@@ -87,7 +87,7 @@ def cardinality_facts(
     changed = _changed_by_one(known)
     for s in chosen:
         yield lemmas.instance("SizeIsNatural", s)
-        yield from _size(s, lemmas)
+        yield from derive_own_size(s, lemmas)
         yield from _size_of_filter(s, changed, lemmas)
         if few and s in measured:
             yield lemmas.instance("AtMostOne", s)
@@ -126,7 +126,7 @@ def _sizes_by_equations(
         if is_builtin(h, "=") and h.args[0] in sets:
             equation = rules.symmetric(rules.assume(h))
             new = h.args[1]
-            facts = _size_from_operands(new, finite, lemmas) if _is_small(new) else _size(new, lemmas)
+            facts = _size_from_operands(new, finite, lemmas) if _is_small(new) else derive_own_size(new, lemmas)
             yield from (rules.rewrite(fact, [equation]) for fact in facts)
         elif is_builtin(h, "=") and (domain := builtin("DOMAIN", h.args[0])) in sets:
             new = simplify_domains(builtin("DOMAIN", h.args[1]))
@@ -154,7 +154,7 @@ def _size_from_operands(s: Term, finite: Sequence[Term], lemmas: Lemmas) -> Iter
         yield from (lemmas.instance("SizeOfSubset", s, whole) for whole in wholes)
     for part in _parts(s):
         yield from _size_from_operands(part, finite, lemmas)
-    yield from _size(s, lemmas)
+    yield from derive_own_size(s, lemmas)
     if is_builtin(s, "\\") and not _adds_or_removes_one(s):  # all of the second operand may be removed
         yield lemmas.instance("SizeOfSubset", s.args[1], builtin("\\cap", *s.args))
 
@@ -197,7 +197,7 @@ def derive_size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
     """Facts that give the size and the finiteness of a set from those of its parts."""
     for part in _parts(s):
         yield from derive_size(part, lemmas)
-    yield from _size(s, lemmas)
+    yield from derive_own_size(s, lemmas)
 
 
 def _combined(term: Term, measured: frozenset[Term]) -> Iterator[Term]:
@@ -262,7 +262,7 @@ def _may_be_part(a: Term, b: Term) -> bool:
     return a != _EMPTY and b != _EMPTY and not (is_builtin_of(b, SET_OPERATIONS) and a in b.args)
 
 
-def _size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
+def derive_own_size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
     """The size of a set, by the operator that it is built with."""
     if isinstance(s, Bind):
         yield from _size_of_comprehension(s, lemmas)

@@ -14,6 +14,7 @@ from typing import Final
 
 from tlaverify.encodings.cardinality import CARDINALITY, FINITE, derive_size, simplify_domains
 from tlaverify.encodings.changes import Changes, list_places
+from tlaverify.encodings.finiteness import derive_finiteness, is_finite_by_form, list_finite_supersets
 from tlaverify.encodings.instances import list_closed_calls
 from tlaverify.encodings.laws import BAGS, PICKS, SIZES, Triggers, instantiate_laws
 from tlaverify.encodings.lemmas import Lemmas
@@ -175,7 +176,7 @@ class _Chooser:
 
         for one, bounds in sums.items():
             if self._is_new(one):
-                self._bound_sum(one, bounds)
+                self._bound_sum(one, bounds, is_compared=any(one in pair for pair in places))
         for pair, own in places.items():
             if self._is_new(*pair):
                 self._compare_sums(pair, own, max((sums[one] for one in pair), key=len))
@@ -244,14 +245,21 @@ class _Chooser:
         variables = pair[0].call.free | pair[1].call.free
         return list_places([*map(self._read_changes, pair)], self._known, variables)[:_PLACES]
 
-    def _bound_sum(self, one: Sum, bounds: tuple[Bound, ...]) -> None:
+    def _bound_sum(self, one: Sum, bounds: tuple[Bound, ...], *, is_compared: bool) -> None:
         constants = [] if one.is_count else _list_constant_summands(one, self._calls)
         if one.is_over_set or constants:
-            facts = [*derive_size(simplify_domains(one.indices), self._lemmas)]
-            if not self._is_plainly_finite(one):
-                facts.insert(0, self._lemmas.instance("FiniteIfCovered", _remove_filters(one.indices)))
+            facts = [] if self._is_plainly_finite(one) else self._cover(_remove_filters(one.indices))
+            facts += derive_size(simplify_domains(one.indices), self._lemmas)
             self._facts += (generalise(fact, bounds) for fact in facts)
-        self._state([("SumBounds", [one], ()), *(("SumOfEquals", [one], [c]) for c in constants)], bounds)
+        laws: list[_Law] = [("SumBounds", [one], ()), *(("SumOfEquals", [one], [c]) for c in constants)]
+        if not (bounds and is_compared):  # that law has an instance for each outer and inner index
+            laws.append(("SumAboveSummands", [one], ()))
+        self._state(laws, bounds)
+
+    def _cover(self, indices: Term) -> list[Fact]:
+        wholes = [indices] if is_finite_by_form(indices, self._known) else list_finite_supersets(self._known)
+        facts = [fact for whole in wholes for fact in derive_finiteness(whole, self._lemmas)]
+        return facts + [self._lemmas.instance("FiniteSubset", indices, s) for s in wholes if s != indices]
 
     def _is_plainly_finite(self, one: Sum) -> bool:
         whole = _remove_filters(one.indices)
@@ -268,7 +276,8 @@ class _Chooser:
         ]
         if places or not laws or bounds:
             laws.append(("SumChanged", pair, three))
-        laws += (("SumDominated", order, ()) for order in orders if not pair[0].is_count)
+        if not (pair[0].is_count or (bounds and places)):
+            laws += (("SumDominated", order, ()) for order in orders)
         self._state(laws, bounds)
         for order in orders:
             first, second = (_remove_filters(one.indices) for one in order)

@@ -91,9 +91,17 @@ LEMMA UnionConcatenated ==
 
 -----------------------------------------------------------------------------
 (* Why the indices of a sum are finitely many. *)
-LEMMA FiniteIfCovered ==
-  ASSUME NEW S
-  PROVE  (\E T : IsFiniteSet(T) /\ S \subseteq T) => IsFiniteSet(S)
+LEMMA FiniteSubset ==
+  ASSUME NEW S, NEW T
+  PROVE  IsFiniteSet(T) /\ S \subseteq T => IsFiniteSet(S)
+
+LEMMA FinitePairs ==
+  ASSUME NEW S, NEW T
+  PROVE  IsFiniteSet(S) /\ IsFiniteSet(T) => IsFiniteSet(S \X T)
+
+LEMMA FiniteByKeys ==
+  ASSUME NEW Key(_), NEW S, NEW T
+  PROVE  IsFiniteSet(T) /\ (\A x \in S : Key(x) \in T) /\ (\A x, y \in S : Key(x) = Key(y) => x = y) => IsFiniteSet(S)
 
 LEMMA FiniteIfExtended ==
   ASSUME NEW S, NEW T, NEW x, NEW y, NEW z
@@ -115,8 +123,13 @@ LEMMA SumBounds ==
   ASSUME NEW t(_), NEW v, NEW a, NEW S
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
            /\ v \in Int
-           /\ (\A i \in S : t(i) >= 0) => v >= a /\ \A i \in S : a + t(i) <= v
+           /\ (\A i \in S : t(i) >= 0) => v >= a
            /\ (\A i \in S : t(i) = 0) => v = a
+
+LEMMA SumAboveSummands ==
+  ASSUME NEW t(_), NEW v, NEW a, NEW S
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
+           ((\A i \in S : t(i) >= 0) => v \in Int /\ \A i \in S : a + t(i) <= v)
 
 LEMMA SumOfEquals ==
   ASSUME NEW t(_), NEW v, NEW a, NEW S, NEW c
@@ -166,7 +179,13 @@ LEMMA SumDivided ==
               /\ \A i \in U : i \in S \/ i \in T
               => v \in Int /\ w \in Int /\ z = v + w + c - a - b)))
 
-(* The same for positions in two sequences, of which the first has length m. *)
+(* Its summands are the sums of those of the other two. *)
+LEMMA SumAdded ==
+  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW w, NEW z, NEW S
+  PROVE  IsSum(v, 0, [i \in S |-> t(i)], S) => (IsSum(w, 0, [i \in S |-> u(i)], S) =>
+           (IsSum(z, 0, [i \in S |-> s(i)], S) => ((\A i \in S : s(i) = t(i) + u(i)) => z = v + w)))
+
+(* SumDivided for positions in two sequences, of which the first has length m. *)
 LEMMA SumConcatenated ==
   ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW z, NEW c, NEW U, NEW m
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
