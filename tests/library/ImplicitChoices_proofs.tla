@@ -119,41 +119,6 @@ LEMMA LastPosition_proof ==
   <2> QED BY <1>1, n \in Int, GreatestBounded_proof
 <1> QED BY <1>2
 
-LEMMA NumberAbove_proof ==
-  ASSUME NEW V(_), NEW S
-  PROVE  LET above == CHOOSE n \in Nat : \A x \in S : V(x) < n
-             bound == CHOOSE n \in Nat : \A x \in S : V(x) <= n
-             other == CHOOSE n \in Nat : \A x \in S : V(x) # n
-             fresh == CHOOSE n \in Nat : \A x \in S : n # V(x)
-         IN  IsFiniteSet(S) /\ (\A x \in S : V(x) \in Int) => \E n \in Nat : \A x \in S : V(x) < n
-<1> SUFFICES IsFiniteSet(S) /\ (\A x \in S : V(x) \in Int) => \E n \in Nat : \A x \in S : V(x) < n
-  OBVIOUS
-<1> HAVE IsFiniteSet(S) /\ (\A x \in S : V(x) \in Int)
-<1>1. CASE S = {}
-  <2> WITNESS 0 \in Nat
-  <2> QED BY <1>1
-<1>2. CASE \E x \in S : TRUE
-  <2>1. PICK x \in S : \A y \in S : V(y) <= V(x) BY <1>2, GreatestFinite_proof
-  <2> WITNESS (IF V(x) < 0 THEN 0 ELSE V(x) + 1) \in Nat
-  <2> QED BY <2>1
-<1> QED BY <1>1, <1>2
-
-LEMMA NumberOutside_proof ==
-  ASSUME NEW S
-  PROVE  LET c == CHOOSE n \in Nat : n \notin S
-             d == CHOOSE n \in Nat \ S : TRUE
-         IN  IsFiniteSet(S) => \E n \in Nat : n \notin S
-<1> SUFFICES IsFiniteSet(S) => \E n \in Nat : n \notin S
-  OBVIOUS
-<1> HAVE IsFiniteSet(S)
-<1> DEFINE V(x) == IF x \in Int THEN x ELSE 0
-<1>1. \A x \in S : V(x) \in Int OBVIOUS
-<1>2. PICK n \in Nat : \A x \in S : V(x) < n
-  <2> HIDE DEF V
-  <2> QED BY <1>1, NumberAbove_proof
-<1> WITNESS n \in Nat
-<1> QED BY <1>2
-
 LEMMA SomeFunction_proof ==
   ASSUME NEW P(_), NEW S, NEW T
   PROVE  LET some   == \E f \in [S -> T] : P(f)

@@ -80,6 +80,7 @@ def test_the_laws_of_sums_are_not_needed_in_their_own_proofs() -> None:
         (laws.SELECTIONS, ("typed-inl", "untyped", "uninterpreted")),
         (laws.BAGS, ("typed-inl", "untyped", "uninterpreted")),
         (laws.SIZES, ("typed-inl", "untyped", "uninterpreted")),
+        (laws.NUMBERS, ("typed-inl", "untyped", "uninterpreted")),
         (laws.POSITIONS, ("typed-def", "untyped")),
         (laws.CHOICES, ("typed-def", "untyped")),
         (laws.SEQUENCES, ("typed-def", "untyped")),

@@ -22,10 +22,14 @@ _MAX_SUPERSETS: Final = 3
 
 
 def list_finite_supersets(known: Sequence[Term]) -> list[Term]:
-    r"""The sets T in ``x \subseteq T`` and ``SUBSET T`` that are finite by their form."""
+    r"""The sets T in ``x \subseteq T`` and ``SUBSET T`` that are finite by their form.
+
+    An initial state has no types, but its sets are mostly empty.
+    """
     inclusions = (t for t in all_subterms(known) if is_builtin_of(t, ("\\subseteq", "SUBSET")))
     sets = dict.fromkeys(t.args[-1] for t in inclusions if not t.args[-1].free)
-    return [*islice((s for s in sets if is_finite_by_form(s, known)), _MAX_SUPERSETS)]
+    found = [*islice((s for s in sets if is_finite_by_form(s, known)), _MAX_SUPERSETS)]
+    return found or [builtin("{}")]
 
 
 def is_finite_by_form(s: Term, known: Container[Term]) -> bool:

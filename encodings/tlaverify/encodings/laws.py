@@ -55,6 +55,7 @@ SELECTIONS: Final = LawSet("ImplicitSelections", frozenset({"SelectSeq"}), 24, g
 POSITIONS: Final = LawSet("ImplicitPositions", frozenset({"SelectSeq"}), 4, is_open=True)
 BAGS: Final = LawSet("ImplicitBags", frozenset({"BagCardinality"}), 16, generations=3, is_open=True)
 COUNTS: Final = LawSet("ImplicitCounts", frozenset({"Len", "DOMAIN"}), 16, generations=2, is_open=True)
+NUMBERS: Final = LawSet("ImplicitNumbers", frozenset({"CHOOSE"}), 4)
 CHOICES: Final = LawSet("ImplicitChoices", frozenset({"CHOOSE", "\\E", "[->]"}), 12)
 SEQUENCES: Final = LawSet("ImplicitSequences", frozenset({"Seq", "Len"}), 8)
 POWERS: Final = LawSet("ImplicitPowers", frozenset({"^"}), 48, generations=1)

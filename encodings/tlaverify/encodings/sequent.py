@@ -23,6 +23,7 @@ from tlaverify.encodings.laws import (
     BAGS,
     CHOICES,
     COUNTS,
+    NUMBERS,
     POSITIONS,
     POWERS,
     SELECTIONS,
@@ -89,7 +90,7 @@ class Splitting(Struct, frozen=True):
     closed       keep the quantifiers of the goal, so that their witnesses get marks (see ``twins``).
     built        add instances for sets and functions that no term names (see ``built``).
     types_first  begin with the types, so that they simplify all other hypotheses.
-    laws         add the laws of sums, selections and bags.  Without types, they can take megabytes.
+    laws         add the laws of sums, selections, bags and fresh numbers.  Without types, they are huge.
     """
 
     by_conjunct: bool = False
@@ -178,7 +179,8 @@ def _add_recursion(
             laws += sequence_facts(unfolding, facts, lemmas)
     if has_laws:
         laws += sum_facts(recursive, given, goal, lemmas)
-        laws += (fact for own in (SELECTIONS, BAGS) for fact in instantiate_laws(own, given, goal, lemmas))
+        for own in (SELECTIONS, BAGS, NUMBERS):
+            laws += instantiate_laws(own, given, goal, lemmas)
     _add_laws(state, laws, recursive, lemmas)
 
 

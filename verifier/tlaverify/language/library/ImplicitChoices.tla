@@ -41,21 +41,6 @@ LEMMA LastPosition ==
          IN  (\E i \in m .. n : P(i)) /\ m \in Int /\ n \in Int =>
                \E i \in m .. n : P(i) /\ \A j \in m .. n : P(j) => j <= i
 
-(* A number above a finite set. *)
-LEMMA NumberAbove ==
-  ASSUME NEW V(_), NEW S
-  PROVE  LET above == CHOOSE n \in Nat : \A x \in S : V(x) < n
-             bound == CHOOSE n \in Nat : \A x \in S : V(x) <= n
-             other == CHOOSE n \in Nat : \A x \in S : V(x) # n
-             fresh == CHOOSE n \in Nat : \A x \in S : n # V(x)
-         IN  IsFiniteSet(S) /\ (\A x \in S : V(x) \in Int) => \E n \in Nat : \A x \in S : V(x) < n
-
-LEMMA NumberOutside ==
-  ASSUME NEW S
-  PROVE  LET c == CHOOSE n \in Nat : n \notin S
-             d == CHOOSE n \in Nat \ S : TRUE
-         IN  IsFiniteSet(S) => \E n \in Nat : n \notin S
-
 LEMMA SomeFunction ==
   ASSUME NEW P(_), NEW S, NEW T
   PROVE  LET some   == \E f \in [S -> T] : P(f)
