@@ -126,7 +126,9 @@ def _sizes_by_equations(
         if is_builtin(h, "=") and h.args[0] in sets:
             equation = rules.symmetric(rules.assume(h))
             new = h.args[1]
-            facts = _size_from_operands(new, finite, lemmas) if _is_small(new) else derive_own_size(new, lemmas)
+            facts = (
+                _size_from_operands(new, finite, lemmas) if _is_small(new) else derive_own_size(new, lemmas)
+            )
             yield from (rules.rewrite(fact, [equation]) for fact in facts)
         elif is_builtin(h, "=") and (domain := builtin("DOMAIN", h.args[0])) in sets:
             new = simplify_domains(builtin("DOMAIN", h.args[1]))

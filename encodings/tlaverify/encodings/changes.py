@@ -11,13 +11,15 @@ from typing import Final
 
 from tlaverify.encodings.patterns import Aliases
 from tlaverify.encodings.sites import list_sites
-from tlaverify.encodings.sum_definitions import Sum
+from tlaverify.encodings.sum_definitions import Sum, is_count
 from tlaverify.kernel.binders import instantiate, open_bind, open_lambda
 from tlaverify.kernel.operators import SET_OPERATIONS
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.shapes import is_call, is_filter, is_function, is_image, is_universal
-from tlaverify.kernel.term import Apply, Bind, Lambda, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 
+_MAX_SOURCES: Final = 64
+"""Equations such as ``f = [i \\in S |-> f[i + 1]]`` lead to further sources without end."""
 _USES: Final = "=", "<", "<=", "APPLY", "\\in"
 _SEQUENCE_OPERATIONS: Final = "Append", "Tail", "SubSeq", "\\o"
 
@@ -53,12 +55,13 @@ class Changes:
             term = site.term
             if is_builtin_of(term, ("=", "<", "<=")) and own in term.args:
                 self.places.extend((side, None) for side in term.args if index not in side.free)
-            elif is_call(term) and (inner := self._read_sum(term)) and not inner.is_count:  # its definition may have the lookup
-                self._read_uses(builtin("<<>>", open_lambda(inner.summand, rigid=True)[1], inner.indices), index)
+            elif is_call(term) and not is_count(term) and (inner := self._read_sum(term)):
+                _, summand = open_lambda(inner.summand, rigid=True)  # it has the lookups of the definition
+                self._read_uses(builtin("<<>>", summand, inner.indices), index)
             elif is_builtin(term, "APPLY"):
-                self._read_lookup(*term.args, own)
+                self._read_lookup(term.args[0], term.args[1], own)
             elif is_builtin(term, "\\in"):
-                self._read_lookup(*reversed(term.args), own)
+                self._read_lookup(term.args[1], term.args[0], own)
 
     def _read_lookup(self, source: Term, key: Term, index: Term) -> None:
         """The key may be a tuple, of which the sum varies only one part."""
@@ -69,11 +72,13 @@ class Changes:
         self._read_source(source)
         if is_part:
             parts = [*children(key)]
-            tuples = (p for p, _ in self.places[start:] if is_builtin(p, "<<>>") and len(p.args) == len(parts))
+            tuples = (
+                p for p, _ in self.places[start:] if is_builtin(p, "<<>>") and len(p.args) == len(parts)
+            )
             self.places[start:] = [(place.args[parts.index(index)], place) for place in tuples]
 
     def _read_source(self, source: Term) -> None:
-        if source in self.sources:
+        if source in self.sources or len(self.sources) == _MAX_SOURCES:
             return
         self.sources.add(source)
         if is_builtin_of(source, ("DOMAIN", "Len")):
@@ -131,6 +136,8 @@ def list_places(pair: Sequence[Changes], known: Sequence[Term], variables: Set[S
     own = [p for p in own if p[1] or not is_builtin(p[0], "Len")] or own
     if not own:  # a hypothesis may compare them, as in ``\A i \in S \ {x} : f[i] = g[i]``
         sides = first.sources - second.sources, second.sources - first.sources
-        comparing = (h for h in known if is_universal(h) and not any(s.isdisjoint(subterms(h)) for s in sides))
+        comparing = (
+            h for h in known if is_universal(h) and not any(s.isdisjoint(subterms(h)) for s in sides)
+        )
         own = [place for h in comparing for place in first.read_other(h).places]
     return list(dict.fromkeys(place for place, _ in own if place.free <= variables))

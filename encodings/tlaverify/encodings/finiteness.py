@@ -7,36 +7,67 @@ The solver does not choose the superset.  It would try an element of each set as
 """
 
 from collections.abc import Container, Iterator, Sequence
-from functools import partial, reduce
+from functools import cached_property, partial, reduce
 from itertools import islice
 from typing import Final
 
-from tlaverify.encodings.cardinality import FINITE, derive_own_size
+from tlaverify.encodings.cardinality import FINITE, derive_own_size, derive_size, simplify_domains
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.kernel.binders import fresh, lambda_
 from tlaverify.kernel.rewrite import all_subterms
 from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.shapes import is_filter
 from tlaverify.kernel.term import Apply, Num, Term, builtin, is_builtin, is_builtin_of, ref
 
 _MAX_SUPERSETS: Final = 3
 
 
-def list_finite_supersets(known: Sequence[Term]) -> list[Term]:
-    r"""The sets T in ``x \subseteq T`` and ``SUBSET T`` that are finite by their form.
+class Finiteness:
+    """Chooses these facts for one sequent."""
 
-    An initial state has no types, but its sets are mostly empty.
-    """
-    inclusions = (t for t in all_subterms(known) if is_builtin_of(t, ("\\subseteq", "SUBSET")))
-    sets = dict.fromkeys(t.args[-1] for t in inclusions if not t.args[-1].free)
-    found = [*islice((s for s in sets if is_finite_by_form(s, known)), _MAX_SUPERSETS)]
-    return found or [builtin("{}")]
+    def __init__(self, known: Sequence[Term], lemmas: Lemmas) -> None:
+        self._known = known
+        self._lemmas = lemmas
+
+    @cached_property
+    def _supersets(self) -> list[Term]:
+        r"""The finite sets T in ``x \subseteq T`` and ``SUBSET T``.  An initial state has only empty sets."""
+        inclusions = (t for t in all_subterms(self._known) if is_builtin_of(t, ("\\subseteq", "SUBSET")))
+        sets = dict.fromkeys(t.args[-1] for t in inclusions if not t.args[-1].free)
+        finite = (s for s in sets if _is_finite_by_form(s, self._known))
+        return [*islice(finite, _MAX_SUPERSETS)] or [builtin("{}")]
+
+    def derive(self, indices: Term, *, is_sequence: bool) -> Iterator[Fact]:
+        """is_sequence: whether they are positions in a sequence, which need no superset."""
+        whole = _remove_filters(indices)
+        if _is_finite_by_form(whole, self._known):
+            yield from () if self._is_evident(whole) else _derive_by_form(whole, self._lemmas)
+        elif not is_sequence:
+            for superset in self._supersets:
+                yield from _derive_by_form(superset, self._lemmas)
+                yield self._lemmas.instance("FiniteSubset", whole, superset)
+        yield from derive_size(simplify_domains(indices), self._lemmas)
+
+    def extend(self, before: Term, after: Term, places: Sequence[Term]) -> Iterator[Fact]:
+        """The indices ``after`` are finitely many if they have only the three places in addition."""
+        old, new = map(_remove_filters, (before, after))
+        if old != new and not self._is_evident(new):
+            yield self._lemmas.instance("FiniteIfExtended", old, new, *places)
+
+    def _is_evident(self, s: Term) -> bool:
+        return is_builtin_of(s, ("..", "{}")) or Apply(FINITE, (s,)) in self._known
 
 
-def is_finite_by_form(s: Term, known: Container[Term]) -> bool:
+def _remove_filters(indices: Term) -> Term:
+    whole = simplify_domains(indices)
+    return _remove_filters(whole.domains[0]) if is_filter(whole) and whole.domains else whole
+
+
+def _is_finite_by_form(s: Term, known: Container[Term]) -> bool:
     if is_builtin_of(s, ("..", "{}")) or Apply(FINITE, (s,)) in known:
         return True
     operands = _list_operands(s)
-    return bool(operands) and all(is_finite_by_form(operand, known) for operand in operands)
+    return bool(operands) and all(_is_finite_by_form(operand, known) for operand in operands)
 
 
 def _list_operands(s: Term) -> Sequence[Term]:
@@ -45,11 +76,11 @@ def _list_operands(s: Term) -> Sequence[Term]:
     return s.args if is_builtin_of(s, ("\\X", "\\cup", "SUBSET")) else ()
 
 
-def derive_finiteness(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
+def _derive_by_form(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
     """Facts for a set that is finite by its form.  Unlike its size, they need no products of numbers."""
     operands = _list_operands(s)
     for operand in operands:
-        yield from derive_finiteness(operand, lemmas)
+        yield from _derive_by_form(operand, lemmas)
     if is_builtin_of(s, ("RECSET", "\\X")):
         yield from _derive_for_fields(s, operands, lemmas)
     else:

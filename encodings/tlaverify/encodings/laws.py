@@ -22,10 +22,10 @@ from tlaverify.encodings.sites import Site, generalise, list_sites
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind, open_let
 from tlaverify.kernel.declarations import declared_in
 from tlaverify.kernel.instantiation import NotInstantiable
-from tlaverify.kernel.rewrite import beta, canonical, children, subterms
+from tlaverify.kernel.rewrite import beta, canonical, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.shapes import is_choose, is_image
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Lambda, Let, Num, Symbol, Term
+from tlaverify.kernel.shapes import is_choose
+from tlaverify.kernel.term import Apply, Binder, Lambda, Let, Num, Symbol, Term
 from tlaverify.kernel.work import at_most
 
 

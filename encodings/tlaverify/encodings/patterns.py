@@ -17,7 +17,19 @@ from typing import Final
 from tlaverify.kernel.binders import bind, exists, fresh, instantiate, lambda_, open_bind, open_lambda
 from tlaverify.kernel.rewrite import beta, canonical, replace_symbols, replace_terms
 from tlaverify.kernel.shapes import is_existential, is_function
-from tlaverify.kernel.term import Apply, Bind, Binder, Lambda, Num, Str, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Lambda,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    ref,
+)
 
 type Head = Symbol | Binder | type[Term]
 
@@ -65,8 +77,9 @@ class Aliases:
 
     def _select(self, function: Term, argument: Term) -> Iterator[Term]:
         if is_builtin(function, "EXCEPT"):
-            if not (isinstance(argument, Str) and isinstance(function.args[1], Str)) or argument == function.args[1]:
-                yield function.args[2]
+            _, key, value = function.args
+            if key == argument or not (isinstance(key, Str) and isinstance(argument, Str)):
+                yield value
             yield builtin("APPLY", function.args[0], argument)
         elif is_builtin(function, "REC"):
             yield from (value for field, value in batched(function.args, 2, strict=True) if field == argument)

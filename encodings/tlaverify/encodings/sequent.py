@@ -212,8 +212,6 @@ def _elaborate(state: Branch, goal: Term, how: Splitting, lemmas: Lemmas) -> Ter
     _open_memberships(state)
     _discharge(state)
     goal = unknown_conjuncts(goal, state.known)
-    if how.sizes:
-        goal = compare_pointwise(state, goal, lemmas)
     as_written, goal = goal, _rewrite(state, goal)
     if goal != as_written:  # a lemma may conclude only the goal as it was written
         for fact in lemma_instances(state.hypotheses, as_written):
@@ -239,6 +237,8 @@ def _elaborate(state: Branch, goal: Term, how: Splitting, lemmas: Lemmas) -> Ter
     _discharge(state)
     if _contradictory(state) or is_builtin(unknown_conjuncts(goal, AlphaSet(state.known)), "TRUE"):
         return builtin("TRUE")
+    if how.sizes:
+        return compare_pointwise(state, goal, lemmas)
     return builtin("FALSE") if how.by_case and denials and is_existential(goal) else goal
 
 

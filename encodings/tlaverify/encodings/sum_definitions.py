@@ -9,7 +9,7 @@ the premise that the definition agrees with the guess, and the solver proves tha
 
 from collections.abc import Mapping
 from functools import cached_property
-from typing import Final, TypeGuard
+from typing import TypeGuard
 
 from msgspec import Struct
 
@@ -21,14 +21,13 @@ from tlaverify.encodings.sites import list_sites
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import forall, free_variables, fresh, lambda_, open_bind
 from tlaverify.kernel.rewrite import canonical, children, replace_terms, substitute, subterms
+from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_choose
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Bound,
-    Kind,
     Lambda,
     Num,
     Symbol,
@@ -46,7 +45,7 @@ class Sum(Struct, frozen=True, eq=False):
     r"""``fact`` is ``condition => IsSum(call, base, [i \in indices |-> summand(i)], indices)``.
 
     condition  that the collection is finite, and that its summands are integers.
-    links      the hypotheses of the fact that may be false: that the recursion ends, and adds up the summands.
+    links      the fact's hypotheses that may be false: that the recursion ends, and adds these summands.
     """
 
     call: Term

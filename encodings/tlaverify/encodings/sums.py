@@ -12,34 +12,25 @@ from contextlib import suppress
 from itertools import combinations, cycle, islice, permutations
 from typing import Final
 
-from tlaverify.encodings.cardinality import CARDINALITY, FINITE, derive_size, simplify_domains
-from tlaverify.encodings.changes import Changes, list_places
-from tlaverify.encodings.finiteness import derive_finiteness, is_finite_by_form, list_finite_supersets
+from tlaverify.encodings.cardinality import FINITE, derive_size
+from tlaverify.encodings.changes import list_places
+from tlaverify.encodings.finiteness import Finiteness
 from tlaverify.encodings.instances import list_closed_calls
-from tlaverify.encodings.laws import BAGS, PICKS, SIZES, Triggers, instantiate_laws
+from tlaverify.encodings.laws import BAGS, PICKS, SIZES, instantiate_laws
 from tlaverify.encodings.lemmas import Lemmas
-from tlaverify.encodings.patterns import Aliases
-from tlaverify.encodings.sites import Site, add_bound, drop_unused_bounds, generalise, list_sites
-from tlaverify.encodings.sum_definitions import (
-    Sum,
-    SumDefinition,
-    apply_lemma,
-    is_count,
-    read_sum_fact,
-    read_sum,
-)
+from tlaverify.encodings.sites import Site, generalise, list_sites
+from tlaverify.encodings.sum_definitions import Sum, SumDefinition, apply_lemma, is_count, read_sum
+from tlaverify.encodings.sum_reader import MAX_SUMS, SumReader, remove_primes
 from tlaverify.kernel import rules
-from tlaverify.kernel.binders import bind, open_lambda
+from tlaverify.kernel.binders import free_variables
 from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.rewrite import beta, canonical, children, replace_terms, substitute, subterms
+from tlaverify.kernel.rewrite import canonical, children, replace_terms, substitute, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.shapes import is_choose, is_filter, is_function, is_universal
-from tlaverify.kernel.term import Apply, Binder, Bound, Num, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.shapes import is_choose, is_function, is_universal
+from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, conjunction, is_builtin
 from tlaverify.obligations.recursion import Unfolding
 
-_MAX_SUMS: Final = 10
-"""Compare at most this many sums, the goal's first.  Each gives the solver premises to prove."""
 _MAX_LAWS: Final = 64
 """No further inner sums get laws after this many."""
 _MAX_PAIRS: Final = 12
@@ -49,8 +40,13 @@ _MAX_COUNTS: Final = 4
 _PLACES: Final = 3
 """SumChanged has this many places at which two sums may differ."""
 
+type _Law = tuple[str, Sequence[Sum], Sequence[Term]]
+"""The name of a lemma, the sums that it is about, and the values of its last NEW symbols."""
 
-def sum_facts(recursive: Sequence[Unfolding], known: Sequence[Term], goal: Term, lemmas: Lemmas) -> Iterator[Fact]:
+
+def sum_facts(
+    recursive: Sequence[Unfolding], known: Sequence[Term], goal: Term, lemmas: Lemmas
+) -> Iterator[Fact]:
     """Facts that follow from the lemmas and from the ``equation`` of each recursive definition."""
     definitions = [definition for unfolding in recursive if (definition := read_sum(unfolding))]
     adding = [definition for definition in definitions if not definition.unites]
@@ -64,7 +60,9 @@ def sum_facts(recursive: Sequence[Unfolding], known: Sequence[Term], goal: Term,
                 yield from _list_union_members(definition, (goal, *known), lemmas)
 
 
-def count_facts(recursive: Sequence[Unfolding], known: Sequence[Term], goal: Term, lemmas: Lemmas) -> Iterator[Fact]:
+def count_facts(
+    recursive: Sequence[Unfolding], known: Sequence[Term], goal: Term, lemmas: Lemmas
+) -> Iterator[Fact]:
     """Like ``sum_facts``, for the counts that a step changes and that are in no other sum."""
     if SIZES.is_needed((goal, *known), lemmas):
         adding = [d for d in map(read_sum, recursive) if d and not d.unites]
@@ -77,7 +75,7 @@ def _list_union_members(
 ) -> Iterator[Fact]:
     """A union needs no laws, because a lemma says what its elements are."""
     calls = filter(None, map(definition.match, list_closed_calls(statements)))
-    for values in islice(calls, _MAX_SUMS):
+    for values in islice(calls, MAX_SUMS):
         collection = values[definition.fold.collection]
         if definition.fold.removal.over == "set":
             yield from derive_size(collection, lemmas)
@@ -89,19 +87,17 @@ def _list_union_members(
 
 
 class _Chooser:
+    """Collects the laws, which rest on the links of their sums, and the other facts."""
+
     def __init__(
         self, definitions: Sequence[SumDefinition], known: Sequence[Term], goal: Term, lemmas: Lemmas
     ) -> None:
-        self._definitions = definitions
         self._known = known
         self._goal = goal
         self._lemmas = lemmas
-        self._aliases = Aliases(known)
-        has_sizes = SIZES.is_needed((goal, *known), lemmas)
-        self._sizes = Triggers(SIZES, self._aliases, lemmas) if has_sizes else None
+        self._reader = SumReader(definitions, known, lemmas, has_bags=BAGS.is_needed((goal, *known), lemmas))
+        self._finiteness = Finiteness(known, lemmas)
         self._calls = list_closed_calls((goal, *known))
-        self._sums: dict[Term, Sum] = {}
-        self._changes: dict[Sum, Changes] = {}
         self._facts: list[Fact] = []
         self._laws: list[Fact] = []
         self._related: set[frozenset[Sum]] = set()
@@ -120,43 +116,39 @@ class _Chooser:
 
     def _list_outer(self) -> Iterator[Site]:
         """The hypotheses have their open sums mostly in lemmas and in the axioms of definitions."""
-        yield from (Site(call) for call in self._calls if self._is_sum(call))
-        yield from (site for site in list_sites(self._goal, self._is_sum, is_deep=False) if site.term.free)
+        yield from map(Site, filter(self._reader.is_sum, self._calls))
+        sites = list_sites(self._goal, self._reader.is_sum, is_deep=False)
+        yield from (site for site in sites if site.term.free)
 
     def _list_facts(self) -> Iterator[Fact]:
         yield from self._facts
         if self._laws:
             # Many sums share a link, so the solver proves each once, for all laws.
             fact = rules.conjoin(*self._laws)
-            links = dict.fromkeys(link for one in self._sums.values() for link in one.links)
+            links = dict.fromkeys(link for one in self._reader.sums.values() for link in one.links)
             for link in reversed(links):
                 fact = rules.imply(link, fact) if link in fact.hypotheses else fact
             yield fact
             if ordered := [link for link in links if any(map(_is_ordered_pick, subterms(link)))]:
                 yield from instantiate_laws(PICKS, (), conjunction(ordered), self._lemmas)
 
-    def _is_sum(self, term: Term) -> bool:
-        if self._sizes and self._sizes.is_site(term):
-            return True
-        return any(definition.match(term) is not None for definition in self._definitions)
-
     def _is_changed_count(self, site: Site) -> bool:
         """``cardinality`` knows the sizes of variables, and compares two closed sets that differ by one."""
         if not is_count(site.term):
             return False
         (counted,) = site.term.args
-        if any(map(self._is_sum, subterms(counted))):
+        if any(map(self._reader.is_sum, subterms(counted))):
             return True
-        if is_builtin(counted, "'") or (before := _remove_primes(counted)) == counted:
+        if is_builtin(counted, "'") or (before := remove_primes(counted)) == counted:
             return False
-        old, new = (Changes(one, self._aliases, self._derive_sum) for one in (before, counted))
+        old, new = map(self._reader.read_source, (before, counted))
         steps = len(list_places((old, new), (), counted.free)) + old.is_shifted_to(new)
         return steps > (1 if Apply(site.term.op, (before,)) in self._calls else 0)
 
     def _keep_finite(self, after: Term) -> None:
         """A set stays finite if a step adds a few elements, however it is written."""
-        sets = _remove_primes(after), after
-        changes = [Changes(one, self._aliases, self._derive_sum) for one in sets]
+        sets = remove_primes(after), after
+        changes = [*map(self._reader.read_source, sets)]
         if len(places := list_places(changes, (), frozenset())) > 1:
             self._facts.append(self._lemmas.instance("FiniteIfExtended", *sets, *_repeat_places(places)))
 
@@ -164,11 +156,15 @@ class _Chooser:
         """State the laws of sums that may be related, after those of the sums inside them."""
         if len(self._laws) >= _MAX_LAWS:
             return
-        sums = self._find_sums(sites)
+        sums = self._reader.find_sums(sites)
         pairs = islice((pair for pair in combinations(sums, 2) if _are_related(*pair)), _MAX_PAIRS)
         places = {pair: self._choose_places(pair) for pair in pairs}
 
-        inner = [(site, len(bounds)) for one, bounds in sums.items() for site in self._list_inner(one, bounds)]
+        inner = [
+            (site, len(bounds))
+            for one, bounds in sums.items()
+            for site in self._reader.list_inner(one, bounds)
+        ]
         if inner:
             self._relate(site for site, _ in inner)
             for place in dict.fromkeys(place for own in places.values() for place in own):
@@ -189,82 +185,19 @@ class _Chooser:
         self._related.add(frozenset(sums))
         return len(self._related) > count
 
-    def _find_sums(self, sites: Iterable[Site]) -> dict[Sum, tuple[Bound, ...]]:
-        """The sums at the sites, and those from which a step or an operator has made them."""
-        found: dict[Sum, tuple[Bound, ...]] = {}
-        todo = list(sites)
-        for site in todo:  # grows during the iteration
-            if len(found) == _MAX_SUMS:
-                break
-            one = self._derive_sum(site.term)
-            if one is not None and one not in found:
-                found[one] = site.bounds if site.term.free else ()
-                todo += (Site(term, site.bounds) for term in self._list_origins(one, site.term))
-        return found
-
-    def _derive_sum(self, term: Term) -> Sum | None:
-        if not self._is_sum(term):
-            return None
-        key = canonical(term)
-        if key not in self._sums:
-            for law in self._sizes.instantiate_at(term) if self._sizes else ():
-                self._sums[key] = read_sum_fact(law)
-            for definition in self._definitions:
-                if (values := definition.match(term)) is not None:
-                    self._sums[key] = definition.derive_sum(values, self._lemmas)
-                    break
-        return self._sums.get(key)
-
-    def _list_origins(self, one: Sum, call: Term) -> Iterator[Term]:
-        for definition in self._definitions:
-            if (values := definition.match(call)) is not None:
-                parts = _list_subsets(values[definition.fold.collection])
-                yield from (definition.apply_to(values, part) for part in parts)
-                yield from _list_twin_calls(call, definition, self._definitions)
-        yield _remove_primes(call)
-        for sequence, form in self._read_changes(one).sequences:
-            if sequence.free <= form.free:  # otherwise the form is a guess for one index
-                yield from (replace_terms(call, {sequence: part}) for part in _list_operands(form))
-
-    def _read_changes(self, one: Sum) -> Changes:
-        if one not in self._changes:
-            (index,), summand = open_lambda(one.summand, rigid=True)
-            function = bind(Binder.FUNCTION, [Bound(index, one.indices)], summand)
-            self._changes[one] = Changes(function, self._aliases, self._derive_sum)
-        return self._changes[one]
-
-    def _list_inner(self, one: Sum, bounds: tuple[Bound, ...]) -> Iterator[Site]:
-        indices = simplify_domains(one.indices)
-        inner = add_bound(bounds, indices)
-        summand = beta(one.summand, (ref(inner[-1].symbol),))
-        for term, around in ((indices, bounds), (summand, inner)):
-            for site in list_sites(term, self._is_sum, around, is_deep=False):
-                yield drop_unused_bounds(site, len(bounds))
-
     def _choose_places(self, pair: Sequence[Sum]) -> list[Term]:
         variables = pair[0].call.free | pair[1].call.free
-        return list_places([*map(self._read_changes, pair)], self._known, variables)[:_PLACES]
+        return list_places([*map(self._reader.read_changes, pair)], self._known, variables)[:_PLACES]
 
     def _bound_sum(self, one: Sum, bounds: tuple[Bound, ...], *, is_compared: bool) -> None:
         constants = [] if one.is_count else _list_constant_summands(one, self._calls)
         if one.is_over_set or constants:
-            facts = [] if self._is_plainly_finite(one) else self._cover(_remove_filters(one.indices))
-            facts += derive_size(simplify_domains(one.indices), self._lemmas)
-            self._facts += (generalise(fact, bounds) for fact in facts)
+            facts = self._finiteness.derive(one.indices, is_sequence=self._is_over_sequence(one))
+            self._facts += (_close(fact, bounds) for fact in facts)
         laws: list[_Law] = [("SumBounds", [one], ()), *(("SumOfEquals", [one], [c]) for c in constants)]
         if not (bounds and is_compared):  # that law has an instance for each outer and inner index
             laws.append(("SumAboveSummands", [one], ()))
         self._state(laws, bounds)
-
-    def _cover(self, indices: Term) -> list[Fact]:
-        wholes = [indices] if is_finite_by_form(indices, self._known) else list_finite_supersets(self._known)
-        facts = [fact for whole in wholes for fact in derive_finiteness(whole, self._lemmas)]
-        return facts + [self._lemmas.instance("FiniteSubset", indices, s) for s in wholes if s != indices]
-
-    def _is_plainly_finite(self, one: Sum) -> bool:
-        whole = _remove_filters(one.indices)
-        is_listed = is_builtin_of(whole, ("..", "{}")) or bool(self._read_changes(one).sequences)
-        return is_listed or Apply(FINITE, (whole,)) in self._known
 
     def _compare_sums(self, pair: Sequence[Sum], places: Sequence[Term], bounds: tuple[Bound, ...]) -> None:
         three = _repeat_places(places)
@@ -272,27 +205,28 @@ class _Chooser:
         laws: list[_Law] = [
             ("SumShifted", (one, other), ())
             for one, other in orders
-            if self._read_changes(one).is_shifted_to(self._read_changes(other))
+            if self._reader.read_changes(one).is_shifted_to(self._reader.read_changes(other))
         ]
-        if places or not laws or bounds:
+        if places or not laws or bounds:  # under a quantifier, most rows are not shifted
             laws.append(("SumChanged", pair, three))
+        # Each law slows the solver down.  ``cardinality`` compares counts, and rows mostly change at places.
         if not (pair[0].is_count or (bounds and places)):
             laws += (("SumDominated", order, ()) for order in orders)
         self._state(laws, bounds)
-        for order in orders:
-            first, second = (_remove_filters(one.indices) for one in order)
-            if places and first != second and not self._is_plainly_finite(order[1]):
-                fact = self._lemmas.instance("FiniteIfExtended", first, second, *three)
-                self._facts.append(generalise(fact, bounds))
+        for one, other in orders:
+            if places and not self._is_over_sequence(other):
+                facts = self._finiteness.extend(one.indices, other.indices, three)
+                self._facts += (_close(fact, bounds) for fact in facts)
 
-    def _list_divisions(
-        self, sums: Iterable[Sum]
-    ) -> Iterator[tuple[Sequence[Sum], str, Sequence[Term]]]:
+    def _is_over_sequence(self, one: Sum) -> bool:
+        return bool(self._reader.read_changes(one).sequences)
+
+    def _list_divisions(self, sums: Iterable[Sum]) -> Iterator[tuple[Sequence[Sum], str, Sequence[Term]]]:
         """Two sums and a third that may consist of them, with the law and its further values."""
         for whole in sums:
-            for sequence, form in self._read_changes(whole).sequences:
+            for sequence, form in self._reader.read_changes(whole).sequences:
                 calls = (replace_terms(whole.call, {sequence: part}) for part in form.args)
-                halves = [*filter(None, (self._sums.get(canonical(call)) for call in calls))]
+                halves = [*filter(None, (self._reader.sums.get(canonical(call)) for call in calls))]
                 if is_builtin(form, "\\o") and len(halves) == 2 and whole not in halves:
                     yield [*halves, whole], "SumConcatenated", [builtin("Len", form.args[0])]
             if whole.is_over_set and not whole.is_count:
@@ -306,15 +240,12 @@ class _Chooser:
         lemmas = [(_instantiate_law(law, self._lemmas), law[1]) for law in laws]
         if any(lemma.term.free for lemma, _ in lemmas):
             fact = rules.conjoin(*(_chain_conditions(lemma, own, self._lemmas) for lemma, own in lemmas))
-            self._laws.append(generalise(fact, bounds))
+            self._laws.append(_close(fact, bounds))
             return
         fact = rules.conjoin(*(apply_lemma(lemma, *map(_assume_condition, own)) for lemma, own in lemmas))
         for one in reversed(sums):
             fact = rules.imply(one.condition, fact)
         self._laws.append(fact)
-
-
-type _Law = tuple[str, Sequence[Sum], Sequence[Term]]
 
 
 def _instantiate_law(law: _Law, lemmas: Lemmas) -> Fact:
@@ -332,25 +263,24 @@ def _chain_conditions(lemma: Fact, sums: Sequence[Sum], lemmas: Lemmas) -> Fact:
     fact = rules.imply(builtin("TRUE"), lemma)
     for one in sums:
         premises, rest = children(fact.term)
-        fact = apply_lemma(lemmas.instance("Chained", one.condition, premises, *children(rest)), one.fact, fact)
+        fact = apply_lemma(
+            lemmas.instance("Chained", one.condition, premises, *children(rest)), one.fact, fact
+        )
     return fact
+
+
+def _close(fact: Fact, bounds: Sequence[Bound]) -> Fact:
+    """A place may have a variable of another sum, which these bounds lack."""
+    fact = generalise(fact, bounds)
+    return rules.generalise(fact, [Bound(variable, None) for variable in free_variables(fact.term)])
 
 
 def _repeat_places(places: Sequence[Term]) -> list[Term]:
     return [*islice(cycle(places or [Num(0)]), _PLACES)]
 
 
-def _remove_filters(indices: Term) -> Term:
-    whole = simplify_domains(indices)
-    return _remove_filters(whole.domains[0]) if is_filter(whole) and whole.domains else whole
-
-
 def _is_ordered_pick(term: Term) -> bool:
     return is_choose(term) and is_universal(term.body)
-
-
-def _remove_primes(term: Term) -> Term:
-    return replace_terms(term, {part: part.args[0] for part in subterms(term) if is_builtin(part, "'")})
 
 
 def _fix_index(site: Site, depth: int, place: Term) -> Site:
@@ -360,32 +290,6 @@ def _fix_index(site: Site, depth: int, place: Term) -> Site:
     values = {site.bounds[depth].symbol: place}
     bounds = (Bound(b.symbol, b.domain and substitute(b.domain, values)) for b in site.bounds)
     return Site(substitute(site.term, values), tuple(bounds))
-
-
-def _list_twin_calls(call: Term, own: SumDefinition, definitions: Sequence[SumDefinition]) -> Iterator[Term]:
-    r"""The same call in the other state.  An operator that reads a variable has a symbol for each state.
-
-    The sequent may have that call only under a quantifier, as in ``\A c \in C : Total(c) = N``.
-    """
-    arguments = tuple(children(call))
-    for other in definitions:
-        pattern = other.unfolding.axioms[0].pattern
-        is_twin = other is not own and other.unfolding.name == own.unfolding.name
-        if is_twin and isinstance(pattern, Apply) and len(pattern.args) == len(arguments):
-            yield Apply(pattern.op, arguments)
-
-
-def _list_subsets(collection: Term) -> Sequence[Term]:
-    if is_builtin(collection, "{}") and collection.args:
-        return [builtin("{}", *collection.args[:-1])]
-    if not is_builtin_of(collection, ("\\", "\\cup")):
-        return ()
-    first, second = collection.args
-    return [first] if is_builtin(collection, "\\") or is_builtin(second, "{}") else [first, second]
-
-
-def _list_operands(sequence: Apply) -> Sequence[Term]:
-    return sequence.args if is_builtin(sequence, "\\o") else sequence.args[:1]
 
 
 def _list_constant_summands(one: Sum, calls: Iterable[Apply]) -> list[Term]:
