@@ -3,7 +3,7 @@
 import os
 import random
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cache, lru_cache
 from pathlib import Path
 
@@ -44,6 +44,9 @@ POOL: dict[str, list[Value]] = {
         B,
     ],
     "s": [*(tuple(map(int, ns)) for ns in ((), (1,), (2, 0))), (A,)],
+    "queue": [(), (1,), (2, 1), (1, 0, 1), (A,), function({0: 1, 1: 2}), function({2: 1}), 0],
+    "bag": [*map(function, ({}, {0: 1}, {0: 2, 1: 1}, {1: 3, A: 1}, {0: 0, 1: 1}, {1: -1})), 0],
+    "grid": [*map(function, ({}, {0: ()}, {0: (1, 2), 1: (0,)}, {0: (), 1: (1, 1)}, {0: (1,), 1: 0}))],
     "v": [0, 1, 4, A],
     "m": [*(frozenset(map(int, ns)) for ns in ((), (0,), (0, 1), (4, 5))), frozenset([B])],
 }
@@ -102,12 +105,12 @@ def outcome(text: str, solver: str) -> Outcome:
     return answer(text, solver, BUDGET, asked_before())
 
 
-def proving(obligation: Obligation, solver: str = "z3") -> list[str]:
+def proving(obligation: Obligation, solver: str = "z3", strategies: Sequence[str] = STRATEGIES) -> list[str]:
     """The strategies that prove the obligation."""
     if prove_trivial(obligation):
         return ["trivial"]
     found: list[str] = []
-    for strategy in STRATEGIES:
+    for strategy in strategies:
         try:
             queries = encode(obligation, strategy)
         except NotApplicable:

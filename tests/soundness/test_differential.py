@@ -21,6 +21,7 @@ from typing import Any
 import pytest
 from differential import PLAIN, interpretations, obligations_in, proving
 from hypothesis import HealthCheck, Phase, given, note, seed, settings
+from random_collections import write_module
 from random_theorems import Theorems, theorems
 
 from tlaverify.kernel.sequent import Obligation, Sequent
@@ -172,3 +173,19 @@ def test_what_is_false_is_not_proved() -> None:
             file.write(f"seed {SEED}: {dict(FOUND)}\n")
     assert FOUND["theorems"] >= 0.8 * THEOREMS, FOUND
     assert FOUND["false"] >= 0.3 * FOUND["theorems"], FOUND
+
+
+@pytest.mark.slow
+def test_no_law_proves_what_is_false() -> None:
+    """Only a few strategies have the laws.  The others would take most of the time."""
+    strategies = "typed-def", "typed-sizes"
+    found = Counter[str]()
+    for obligation in obligations_in(write_module(SEED, THEOREMS // 10)):
+        with everywhere_specified():
+            wrong = false_one(obligation, 60)
+        if wrong and wrong[0] is obligation:
+            assert proving(obligation, strategies=strategies) == [], (obligation.goal, wrong[1].constants)
+            found["false"] += 1
+        elif found["proved"] < 8:  # the control: such theorems reach the laws
+            found["proved"] += bool(proving(obligation, strategies=strategies))
+    assert found["false"] >= THEOREMS // 40 and found["proved"] == 8, found
