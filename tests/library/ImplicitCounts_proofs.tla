@@ -102,4 +102,12 @@ LEMMA CountOfConcatenation_proof ==
   <2> WITNESS R \cup S
   <2> QED OBVIOUS
 <1> QED BY <1>1, Joined
+
+LEMMA CountOfSingleton_proof ==
+  ASSUME NEW Test(_), NEW e
+  PROVE  LET n == Count(<<e>>, Test)
+         IN  n = IF Test(e) THEN 1 ELSE 0
+<1>1. Count(Append(<<>>, e), Test) = Count(<<>>, Test) + (IF Test(e) THEN 1 ELSE 0) BY <<>> \in Seq({e}), Step
+<1>2. Count(<<>>, Test) = 0 BY <<>> \in Seq({e}), Zero
+<1> QED BY <1>1, <1>2, Append(<<>>, e) = <<e>>
 =============================================================================

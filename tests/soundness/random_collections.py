@@ -40,7 +40,20 @@ Sum(h, D) == IF D = {} THEN 0 ELSE LET i == CHOOSE j \in D : TRUE IN h[i] + Sum(
 Listed(q) == IF q = <<>> THEN 0 ELSE Head(q) + Listed(Tail(q))
 """
 _DEFINITIONS: Final = (
-    *("Sum", "Listed", "ToBag", "Range", "CopiesIn", "BagIn", "BagToSet", "IsABag", "BagAdd", "BagRemove", "Max", "Min"),
+    *(
+        "Sum",
+        "Listed",
+        "ToBag",
+        "Range",
+        "CopiesIn",
+        "BagIn",
+        "BagToSet",
+        "IsABag",
+        "BagAdd",
+        "BagRemove",
+        "Max",
+        "Min",
+    ),
     *("FoldLeft", "FoldSeq", "FoldFunction", "FoldFunctionOnSet", "MapThenSumSet", "MapThenFoldSet"),
 )
 _OPTIONAL_DEFINITIONS: Final = "(+), (-), SetToBag, EmptyBag, @@, :>, BagCardinality"
@@ -95,7 +108,10 @@ _GRIDS: Final = Family(
     (
         Measure(r"Sum([r \in DOMAIN $ |-> Listed($[r])], DOMAIN $)", "#"),
         Measure(r"MapThenSumSet(LAMBDA r : Sum($[r], DOMAIN $[r]), DOMAIN $)", "#"),
-        Measure(r"Sum([r \in DOMAIN $ |-> Cardinality({i \in DOMAIN $[r] : $[r][i] = 1})], DOMAIN $)", "IF # = 1 THEN 1 ELSE 0"),
+        Measure(
+            r"Sum([r \in DOMAIN $ |-> Cardinality({i \in DOMAIN $[r] : $[r][i] = 1})], DOMAIN $)",
+            "IF # = 1 THEN 1 ELSE 0",
+        ),
     ),
     (
         Operation("[$ EXCEPT ![x][y] = 1]", "W(1) - W($[x][y])", _IN_ROW),
@@ -114,9 +130,19 @@ _CLAIMS: Final = (
     (r"Max(Range($)) \in Range($)", _FILLED),
     (r"Min(DOMAIN $) = 1", _FILLED),
     (r"$[CHOOSE i \in DOMAIN $ : $[i] = 1 /\ \A j \in 1 .. i - 1 : $[j] # 1] = 1", (r"1 \in Range($)",)),
-    (r"(CHOOSE n \in 0 .. 9 : \A i \in DOMAIN $ : n > $[i]) \notin Range($)", (r"\A i \in DOMAIN $ : $[i] < 9",)),
+    (
+        r"(CHOOSE n \in 0 .. 9 : \A i \in DOMAIN $ : n > $[i]) \notin Range($)",
+        (r"\A i \in DOMAIN $ : $[i] < 9",),
+    ),
 )
-_MISTAKES: Final = ("W(x)", "W(y)"), ("[1]", "[2]"), ("-W", "W"), ("W(1)", "W(0)"), ("{x}", "{y}"), ("M(s)", "0")
+_MISTAKES: Final = (
+    ("W(x)", "W(y)"),
+    ("[1]", "[2]"),
+    ("-W", "W"),
+    ("W(1)", "W(0)"),
+    ("{x}", "{y}"),
+    ("M(s)", "0"),
+)
 
 
 def write_module(seed: int, count: int) -> str:

@@ -5,7 +5,7 @@ After:  a list of sequents, which must all be proved.  Their hypotheses are sing
 constants in place of existential variables.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from functools import partial
 
 from msgspec import Struct
@@ -140,25 +140,42 @@ def split(
         if is_preserved(_conclusion(goal), s.known) or (left is not final and is_builtin(left, "TRUE")):
             continue
         for s2, g in _goals(s, left) if how.by_conjunct else [(s, left)]:
-            lemmas = Lemmas(notation)
-            given = s2.hypotheses
-            _add_recursion(s2, g, recursive, lemmas, unfolds=unfolds, has_laws=how.laws)
-            if how.instances:
-                last = _elaborate(s2, g, how, lemmas)
-                if how.sizes:  # last, so that the other facts about sizes are not about their sets
-                    _add_laws(s2, [*count_facts(recursive, given, g, lemmas)], recursive, lemmas)
-            else:
-                last = _build(s2, g) if how.built else g
-            if how.instances and (last in s2.hypotheses or is_builtin(last, "TRUE")):  # proved already
-                out.append(_VALID)
-            else:
-                known = equate_values(s2.hypotheses, last) if how.instances or how.built else s2.hypotheses
-                if how.types_first:
-                    known = tuple(sorted(known, key=_is_type, reverse=True))
-                if how.sliced:
-                    known = without_unread_variables(known, last)
-                out.append(OpenSequent(known, last, s2.constants))
+            cases = _add_facts(s2, g, how, recursive, Lemmas(notation), unfolds=unfolds)
+            out += (_finish(case, last, how) for case, last in cases)
     return out or [_VALID]
+
+
+def _add_facts(
+    state: Branch,
+    goal: Term,
+    how: Splitting,
+    recursive: Sequence[Unfolding],
+    lemmas: Lemmas,
+    *,
+    unfolds: bool,
+) -> Iterable[tuple[Branch, Term]]:
+    """Add what the strategy derives for one goal.  Returns the sequents that are left to prove."""
+    given = state.hypotheses
+    _add_recursion(state, goal, recursive, lemmas, unfolds=unfolds, has_laws=how.laws)
+    if not how.instances:
+        return [(state, _build(state, goal) if how.built else goal)]
+    last = _elaborate(state, goal, how, lemmas)
+    if not how.sizes:
+        return [(state, last)]
+    # Only now, so that the other facts about sizes are not about the sets in these laws.
+    _add_laws(state, [*count_facts(recursive, given, goal, lemmas)], recursive, lemmas)
+    return compare_pointwise(state, last, lemmas)
+
+
+def _finish(state: Branch, goal: Term, how: Splitting) -> OpenSequent:
+    if how.instances and (goal in state.hypotheses or is_builtin(goal, "TRUE")):  # proved already
+        return _VALID
+    known = equate_values(state.hypotheses, goal) if how.instances or how.built else state.hypotheses
+    if how.types_first:
+        known = tuple(sorted(known, key=_is_type, reverse=True))
+    if how.sliced:
+        known = without_unread_variables(known, goal)
+    return OpenSequent(known, goal, state.constants)
 
 
 def _add_recursion(
@@ -237,8 +254,6 @@ def _elaborate(state: Branch, goal: Term, how: Splitting, lemmas: Lemmas) -> Ter
     _discharge(state)
     if _contradictory(state) or is_builtin(unknown_conjuncts(goal, AlphaSet(state.known)), "TRUE"):
         return builtin("TRUE")
-    if how.sizes:
-        return compare_pointwise(state, goal, lemmas)
     return builtin("FALSE") if how.by_case and denials and is_existential(goal) else goal
 
 

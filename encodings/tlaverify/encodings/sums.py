@@ -18,7 +18,7 @@ from tlaverify.encodings.finiteness import Finiteness
 from tlaverify.encodings.instances import list_closed_calls
 from tlaverify.encodings.laws import BAGS, PICKS, SIZES, instantiate_laws
 from tlaverify.encodings.lemmas import Lemmas
-from tlaverify.encodings.sites import Site, generalise, list_sites
+from tlaverify.encodings.sites import Site, drop_unused_bounds, generalise, list_sites
 from tlaverify.encodings.sum_definitions import Sum, SumDefinition, apply_lemma, is_count, read_sum
 from tlaverify.encodings.sum_reader import MAX_SUMS, SumReader, remove_primes
 from tlaverify.kernel import rules
@@ -118,7 +118,7 @@ class _Chooser:
         """The hypotheses have their open sums mostly in lemmas and in the axioms of definitions."""
         yield from map(Site, filter(self._reader.is_sum, self._calls))
         sites = list_sites(self._goal, self._reader.is_sum, is_deep=False)
-        yield from (site for site in sites if site.term.free)
+        yield from dict.fromkeys(drop_unused_bounds(site, 0) for site in sites if site.term.free)
 
     def _list_facts(self) -> Iterator[Fact]:
         yield from self._facts

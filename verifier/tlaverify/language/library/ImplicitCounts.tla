@@ -12,6 +12,11 @@ LEMMA CountIsNatural ==
   PROVE  LET n == Count(s, Test)
          IN  IsSequence(s) => n \in 0 .. Len(s) /\ (n = 0 <=> \A i \in 1 .. Len(s) : ~Test(s[i]))
 
+LEMMA CountOfSingleton ==
+  ASSUME NEW Test(_), NEW e
+  PROVE  LET n == Count(<<e>>, Test)
+         IN  n = IF Test(e) THEN 1 ELSE 0
+
 LEMMA CountOfAppend ==
   ASSUME NEW Test(_), NEW s, NEW e
   PROVE  LET n == Count(Append(s, e), Test)
