@@ -135,6 +135,15 @@ _CLAIMS: Final = (
         (r"\A i \in DOMAIN $ : $[i] < 9",),
     ),
 )
+_VALUES: Final = {
+    "x": ("1", "1", "2"),
+    "y": ("1", "2"),
+    "s": ("<<>>", "<<1, 3>>"),
+    "queue": ("<<1, 2, 4>>", "<<2, 1, 0>>", "<<1>>", "<<>>"),
+    "bag": (r"[e \in {1, 2} |-> e]", r"[e \in {1} |-> 3]"),
+    "grid": ("<<<<1, 2>>, <<3, 1>>>>", "<<<<>>, <<0, 1>>>>"),
+}
+"""With fixed values, a wrong law also proves the negation of a true theorem."""
 _MISTAKES: Final = (
     ("W(x)", "W(y)"),
     ("[1]", "[2]"),
@@ -156,8 +165,11 @@ def _write_theorem(rng: random.Random) -> str:
         premises, goal = _make_claim(rng)
     else:
         premises, goal = _make_balance(rng, rng.choice((_SEQUENCES, _SEQUENCES, _BAGS, _GRIDS)))
-    if rng.random() < 0.6:
+    if rng.random() < 0.5:
         premises.remove(rng.choice(premises))
+    else:
+        used = (name for name in _VALUES if re.search(rf"\b{name}\b", goal))
+        premises += (f"{name} = {rng.choice(_VALUES[name])}" for name in used)
     hidden = rng.random() < 0.3
     definitions = ", ".join(_DEFINITIONS if hidden else (*_DEFINITIONS, _OPTIONAL_DEFINITIONS))
     return f"ASSUME {', '.join(('TRUE', *premises))}\nPROVE {goal}\nBY DEF {definitions}"

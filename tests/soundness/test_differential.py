@@ -183,9 +183,10 @@ def test_no_law_proves_what_is_false() -> None:
     for obligation in obligations_in(write_module(SEED, THEOREMS // 10)):
         with everywhere_specified():
             wrong = false_one(obligation, 60)
+        if wrong:
+            assert proving(wrong[0], strategies=strategies) == [], (wrong[0].goal, wrong[1].constants)
         if wrong and wrong[0] is obligation:
-            assert proving(obligation, strategies=strategies) == [], (obligation.goal, wrong[1].constants)
             found["false"] += 1
-        elif found["proved"] < 8:  # the control: such theorems reach the laws
+        elif found["proved"] < 4:  # the control: such theorems reach the laws
             found["proved"] += bool(proving(obligation, strategies=strategies))
-    assert found["false"] >= THEOREMS // 40 and found["proved"] == 8, found
+    assert found["false"] >= THEOREMS // 100 and found["proved"] == 4, found

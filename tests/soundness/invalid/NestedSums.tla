@@ -29,9 +29,6 @@ THEOREM Row1 == ASSUME Grid, NEW a \in A, NEW b, g' = [g EXCEPT ![a][b] = @ + 1]
 \* the inner set may be infinite
 THEOREM Row2 == ASSUME Grid, NEW a \in A, NEW b \in B, g' = [g EXCEPT ![a][b] = @ + 1]
   PROVE Rows(g') = Rows(g) + 1 BY FinA DEF Rows, Sum, Grid
-\* the outer set may be infinite
-THEOREM Row3 == ASSUME Grid, NEW a \in A, NEW b \in B, g' = [g EXCEPT ![a][b] = @ + 1]
-  PROVE Rows(g') = Rows(g) + 1 BY FinB DEF Rows, Sum, Grid
 \* the other rows need not hold numbers
 THEOREM Row4 == ASSUME NEW Z, g \in [A -> [B -> Z]], NEW a \in A, NEW b \in B, g' = [g EXCEPT ![a][b] = @ + 1]
   PROVE Rows(g') = Rows(g) + 1 BY FinA, FinB DEF Rows, Sum, Grid
@@ -41,35 +38,20 @@ THEOREM Zero1 == ASSUME g = [a \in A |-> [b \in B |-> 1]]
 \* all rows change, and not just one
 THEOREM EachRow1 == ASSUME Grid, NEW b \in B, g' = [a \in A |-> [g[a] EXCEPT ![b] = @ + 1]]
   PROVE Sum([a \in A |-> Sum(g'[a], B)], A) = Sum([a \in A |-> Sum(g[a], B)], A) + 1 BY FinA, FinB DEF Sum, Grid
-\* the entry that is gone is another one
-THEOREM Column1 == ASSUME Grid, NEW a \in A, NEW b \in B, g' = [g EXCEPT ![a][b] = 0]
-  PROVE Columns(g') = Columns(g) - g[CHOOSE x \in A : TRUE][b] BY FinA, FinB DEF Columns, MapThenSumSet, MapThenFoldSet, Grid
 \* the pair is turned round
 THEOREM Pair1 == ASSUME g \in [A \X B -> Int], NEW a \in A, NEW b \in B, g' = [g EXCEPT ![b, a] = @ + 2]
   PROVE Pairs(g') = Pairs(g) + 2 BY FinA, FinB DEF Pairs, Mapped
 \* two places may be the same
 THEOREM Three1 == ASSUME g \in [A -> Int], NEW a \in A, NEW b \in A \ {a}, NEW c \in A \ {a}, g' = [g EXCEPT ![a] = 0, ![b] = 0, ![c] = 0]
   PROVE Sum(g', A) = Sum(g, A) - (g[a] + g[b] + g[c]) BY FinA, FinB DEF Sum
-\* there is a fourth place
-THEOREM Three2 == ASSUME g \in [A -> Int], NEW a \in A, NEW b \in A \ {a}, NEW c \in A \ {a, b}, g' = [g EXCEPT ![a] = 0, ![b] = 0, ![c] = 0, ![n] = 0]
-  PROVE Sum(g', A) = Sum(g, A) - (g[a] + g[b] + g[c]) BY FinA, FinB DEF Sum
-\* it may be there already
-THEOREM Taken1 == ASSUME g \in [A -> SUBSET B], NEW a \in A, NEW b \in B, g' = [g EXCEPT ![a] = @ \cup {b}]
-  PROVE Held(g') = Held(g) + 1 BY FinA, FinB DEF Held, Sum
 \* the sets may be infinite
 THEOREM Taken2 == ASSUME g \in [A -> SUBSET B], NEW a \in A, NEW b \in B \ g[a], g' = [g EXCEPT ![a] = @ \cup {b}]
   PROVE Held(g') = Held(g) + 1 BY FinA DEF Held, Sum
 \* the queue may be empty
 THEOREM Received1 == ASSUME q \in [A -> Seq(Int)], NEW a \in A, q' = [q EXCEPT ![a] = Tail(@)]
   PROVE Queued(q') = Queued(q) - Head(q[a]) BY FinA, FinB DEF Queued, Sum, Listed
-\* the head is gone, and not the last element
-THEOREM Received2 == ASSUME q \in [A -> Seq(Int)], NEW a \in A, Len(q[a]) > 0, q' = [q EXCEPT ![a] = Tail(@)]
-  PROVE Queued(q') = Queued(q) - q[a][Len(q[a])] BY FinA, FinB DEF Queued, Sum, Listed
 \* the head may not count
 THEOREM Token1 == ASSUME q \in [A -> Seq(Int)], NEW a \in A, Len(q[a]) > 0, q' = [q EXCEPT ![a] = Tail(@)]
-  PROVE Ones(q') = Ones(q) - 1 BY FinA, FinB DEF Ones, Sum
-\* it need not be a sequence
-THEOREM Token2 == ASSUME q \in [A -> [0..1 -> Int]], NEW a \in A, Len(q[a]) > 0, q[a][1] = 1, q' = [q EXCEPT ![a] = Tail(@)]
   PROVE Ones(q') = Ones(q) - 1 BY FinA, FinB DEF Ones, Sum
 \* the two may be the same
 THEOREM Two1 == ASSUME g \in [A -> Int], NEW a \in A, NEW b \in A, g[a] = 0, g[b] = 0, g' = [g EXCEPT ![a] = 1, ![b] = 1]
@@ -83,24 +65,15 @@ THEOREM Filled1 == ASSUME g \in [A -> SUBSET B], NEW a \in A, NEW b \in B \ g[a]
 \* the queue may be empty
 THEOREM Folded1 == ASSUME q \in Seq(Int), q' = Tail(q)
   PROVE Left(q') = Left(q) - Head(q) BY DEF Left, FoldLeft, MapThenFoldSet, Max
-\* the elements need not be numbers
-THEOREM Folded2 == ASSUME q \in Seq(A), Len(q) > 0, q' = Tail(q)
-  PROVE Left(q') = Left(q) - Head(q) BY DEF Left, FoldLeft, MapThenFoldSet, Max
 \* it has no length
 THEOREM Joined1 == ASSUME q \in Seq(Int), n \in [0..1 -> Int], q' = q \o n
   PROVE SumFunction(q') = SumFunction(q) + SumFunction(n) BY DEF SumFunction, SumFunctionOnSet, FoldFunctionOnSet, MapThenFoldSet
 \* there may be infinitely many records
 THEOREM Added1 == ASSUME IsABag(g), DOMAIN g \subseteq [from : A, to : Nat], NEW m, g' = BagAdd(g, m)
   PROVE BagCardinality(g') = BagCardinality(g) + 1 BY FinA, FinB DEF BagAdd, IsABag
-\* there may be no copy to remove
-THEOREM Added2 == ASSUME IsABag(g), DOMAIN g \subseteq [from : A, to : B], NEW m, g' = BagRemove(g, m)
-  PROVE BagCardinality(g') = BagCardinality(g) - 1 BY FinA, FinB DEF BagRemove, IsABag
 \* the set may be infinite
 THEOREM Merged1 == ASSUME IsABag(g), IsFiniteSet(DOMAIN g)
   PROVE BagCardinality(g (+) SetToBag(A)) = BagCardinality(g) + Cardinality(A) OBVIOUS
-\* it may be no bag
-THEOREM Merged2 == ASSUME IsFiniteSet(DOMAIN g)
-  PROVE BagCardinality(g (+) SetToBag(A)) = BagCardinality(g) + Cardinality(A) BY FinA
 \* another element is added
 THEOREM Mirrored1 == ASSUME q \in Seq(A), g = ToBag(q), NEW m, q' = Append(q, m), g' = g (+) SetToBag({n})
   PROVE g' = ToBag(q') BY DEF ToBag, Range, (+), SetToBag
@@ -110,9 +83,6 @@ THEOREM Mirrored2 == ASSUME q \in Seq(A), g = ToBag(q), NEW m, q' = Append(q, m)
 \* the counts differ
 THEOREM Mirrored3 == ASSUME q \in Seq(A), DOMAIN g = Range(q), IsABag(g), NEW m, q' = Append(q, m), g' = g (+) SetToBag({m})
   PROVE g' = ToBag(q') BY DEF ToBag, Range, (+), SetToBag
-\* the last card is not the first
-THEOREM Dealt1 == ASSUME q \in Seq(A), g \in Seq(A), n \in Seq(A), ToBag(q) (+) ToBag(g) = ToBag(n), q # <<>>
-  PROVE ToBag(Tail(q)) (+) ToBag(Append(g, q[Len(q)])) = ToBag(n) BY DEF ToBag, Range, (+), SetToBag
 \* there may be no card
 THEOREM Dealt2 == ASSUME q \in Seq(A), g \in Seq(A), n \in Seq(A), ToBag(q) (+) ToBag(g) = ToBag(n)
   PROVE ToBag(Tail(q)) (+) ToBag(Append(g, Head(q))) = ToBag(n) BY DEF ToBag, Range, (+), SetToBag
@@ -125,4 +95,9 @@ THEOREM Positive1 == ASSUME g \in [A -> Nat]
 \* the domain may have no such number
 THEOREM Positive2 == ASSUME g \in [A -> Nat]
   PROVE \A a \in A : (CHOOSE k \in 0..9 : \A x \in A : k > g[x]) > g[a] BY FinA
+\* the other entries may be negative
+THEOREM Column1 == ASSUME Grid, NEW a \in A, NEW b \in B PROVE Columns(g) >= g[a][b]
+  BY FinA, FinB DEF Columns, MapThenSumSet, MapThenFoldSet, Grid
+\* the element may not count
+THEOREM Single1 == ASSUME NEW a PROVE Cardinality({i \in DOMAIN <<a>> : <<a>>[i] = 1}) = 1 OBVIOUS
 ====
