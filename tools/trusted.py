@@ -37,6 +37,7 @@ CHECKED = {
         "encodings.finiteness",
         "encodings.laws",
         "encodings.patterns",
+        "encodings.pointwise",
         "encodings.sites",
         "encodings.sum_reader",
         "encodings.sums",

@@ -1,4 +1,3 @@
-# ruff: noqa: E501 (the tables read better in long lines)
 r"""Random theorems about sequences, bags, sums and choices: each is a law, or nearly one.
 
 A theorem measures a collection before and after one or two operations.  It would be true with all its

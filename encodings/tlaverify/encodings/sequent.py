@@ -10,6 +10,7 @@ from functools import partial
 
 from msgspec import Struct
 
+from tlaverify.encodings import pointwise
 from tlaverify.encodings.built import instantiate_lemmas, list_built_instances, quantifies_over_space
 from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.cases import count_actions, hypothesis_to_split
@@ -33,7 +34,6 @@ from tlaverify.encodings.laws import (
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import equate_values
-from tlaverify.encodings.pointwise import compare_pointwise
 from tlaverify.encodings.sums import count_facts, sum_facts
 from tlaverify.encodings.unfold import sequence_facts, unfolded
 from tlaverify.encodings.witnesses import negated_goal_instances
@@ -164,7 +164,34 @@ def _add_facts(
         return [(state, last)]
     # Only now, so that the other facts about sizes are not about the sets in these laws.
     _add_laws(state, [*count_facts(recursive, given, goal, lemmas)], recursive, lemmas)
-    return compare_pointwise(state, last, lemmas)
+    return _compare_pointwise(state, last, lemmas)
+
+
+def _compare_pointwise(state: Branch, goal: Term, lemmas: Lemmas) -> list[tuple[Branch, Term]]:
+    """Assume that two functions of counts differ at a new constant, and state the hypotheses there."""
+    differ = pointwise.state_difference(goal, lemmas)
+    if differ is None:
+        return [(state, goal)]
+    given = state.hypotheses
+    count = len(state.constants)
+    state.assume(rules.consequence(differ, {builtin("~", goal), *lemmas.stated}))
+    point = ref(state.constants[count])
+    for fact, replaced in pointwise.list_instances(given, point, lemmas):
+        state.assume(rules.consequence(fact, lemmas.stated.union(given)))
+        if replaced is not None:
+            state.drop(replaced)
+    if not pointwise.lists_numbers(given):
+        return [(state, builtin("FALSE"))]
+    # A case simplifies only the hypotheses after it.
+    later = [h for h in state.hypotheses if h not in given]
+    for h in later:
+        state.drop(h)
+    is_number = builtin("\\in", point, builtin("Int"))
+    cases = {is_number: state, builtin("~", is_number): state.copy()}
+    for case, branch in cases.items():
+        for h in (case, *later):
+            branch.assume_part(h)
+    return [(branch, builtin("FALSE")) for branch in cases.values()]
 
 
 def _finish(state: Branch, goal: Term, how: Splitting) -> OpenSequent:

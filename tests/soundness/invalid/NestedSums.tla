@@ -100,4 +100,7 @@ THEOREM Column1 == ASSUME Grid, NEW a \in A, NEW b \in B PROVE Columns(g) >= g[a
   BY FinA, FinB DEF Columns, MapThenSumSet, MapThenFoldSet, Grid
 \* the element may not count
 THEOREM Single1 == ASSUME NEW a PROVE Cardinality({i \in DOMAIN <<a>> : <<a>>[i] = 1}) = 1 OBVIOUS
+\* the bags agree only on numbers, or only on other values
+THEOREM Numbers1 == ASSUME q \in Seq(Int) PROVE ToBag(q) (+) SetToBag({"a"}) = ToBag(q) BY DEF ToBag, Range, (+), SetToBag
+THEOREM Numbers2 == ASSUME q \in Seq(Int) PROVE ToBag(q) (+) SetToBag({1}) = ToBag(q) BY DEF ToBag, Range, (+), SetToBag
 ====

@@ -61,4 +61,6 @@ THEOREM Grown == ASSUME IsFiniteSet(DOMAIN g), NEW a, NEW b, g' = [x \in DOMAIN 
   PROVE IsFiniteSet(DOMAIN g') OBVIOUS
 THEOREM Positive == ASSUME g \in [A -> Nat]
   PROVE \A a \in A : (CHOOSE k \in Nat \ {0} : \A x \in A : k > g[x]) > g[a] BY FinA
+THEOREM Numbers == ASSUME q \in Seq(Int), Len(q) > 0
+  PROVE ToBag(Tail(q)) = ToBag(q) (-) SetToBag({Head(q)}) BY DEF ToBag, Range, (-), SetToBag
 ====
