@@ -34,8 +34,8 @@ from tlaverify.kernel.term import (
     is_builtin_of,
 )
 
-_CARDINALITY: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
-_FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
+CARDINALITY: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
+FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
 _MAX_SETS: Final = 8
 """State facts for at most this many sets, the goal's first.  Compare the first ``_MAX_COMPARED`` pairwise."""
 _MAX_COMPARED: Final = 5
@@ -70,7 +70,7 @@ def cardinality_facts(
     """
     hypotheses = (*known, *more)
     statements = (goal, *hypotheses)
-    finite = [h.args[0] for h in known if isinstance(h, Apply) and h.op == _FINITE]
+    finite = [h.args[0] for h in known if isinstance(h, Apply) and h.op == FINITE]
     if any(map(_measures_parts, statements)):
         for s in islice(dict.fromkeys(filter(_is_small, _stored(known))), _MAX_SETS):
             yield from _size_from_operands(s, finite, lemmas)
@@ -87,7 +87,7 @@ def cardinality_facts(
     changed = _changed_by_one(known)
     for s in chosen:
         yield lemmas.instance("SizeIsNatural", s)
-        yield from _size(s, lemmas)
+        yield from derive_own_size(s, lemmas)
         yield from _size_of_filter(s, changed, lemmas)
         if few and s in measured:
             yield lemmas.instance("AtMostOne", s)
@@ -108,7 +108,7 @@ def cardinality_facts(
             wholes = [whole for whole in compared if _may_be_part(s, whole)]
             yield from (lemmas.instance("OverlappingSubsets", *s.args, whole) for whole in wholes)
     yield from islice(_changed_filters(measured, statements, lemmas), _MAX_CHANGE_FACTS)
-    if isinstance(goal, Apply) and goal.op == _FINITE:  # two finite sets may cover it
+    if isinstance(goal, Apply) and goal.op == FINITE:  # two finite sets may cover it
         for a, b in islice(combinations(finite, 2), _MAX_SUPERSETS):
             yield lemmas.instance("SizeOfUnion", a, b)
             yield lemmas.instance("SizeOfSubset", goal.args[0], builtin("\\cup", a, b))
@@ -126,24 +126,26 @@ def _sizes_by_equations(
         if is_builtin(h, "=") and h.args[0] in sets:
             equation = rules.symmetric(rules.assume(h))
             new = h.args[1]
-            facts = _size_from_operands(new, finite, lemmas) if _is_small(new) else _size(new, lemmas)
+            facts = (
+                _size_from_operands(new, finite, lemmas) if _is_small(new) else derive_own_size(new, lemmas)
+            )
             yield from (rules.rewrite(fact, [equation]) for fact in facts)
         elif is_builtin(h, "=") and (domain := builtin("DOMAIN", h.args[0])) in sets:
-            new = _simplify_domains(builtin("DOMAIN", h.args[1]))
+            new = simplify_domains(builtin("DOMAIN", h.args[1]))
             if _is_small(new):
                 yield from derive_size(new, lemmas)
                 yield lemmas.instance("SizeOfSubset", domain, new)
                 yield lemmas.instance("SizeOfSubset", new, domain)
 
 
-def _simplify_domains(s: Term) -> Term:
+def simplify_domains(s: Term) -> Term:
     r"""Put S for ``DOMAIN [x \in S |-> e]``, as in ``f @@ g``, and the domain of f for that of an EXCEPT."""
     f = s.args[0] if is_builtin(s, "DOMAIN") else None
     if is_builtin(f, "EXCEPT"):
-        return _simplify_domains(builtin("DOMAIN", f.args[0]))
+        return simplify_domains(builtin("DOMAIN", f.args[0]))
     if is_function(f) and len(f.bounds) == 1 and f.bounds[0].domain:
-        return _simplify_domains(f.bounds[0].domain)
-    return map_children(s, _simplify_domains) if is_builtin_of(s, SET_OPERATIONS) else s
+        return simplify_domains(f.bounds[0].domain)
+    return map_children(s, simplify_domains) if is_builtin_of(s, SET_OPERATIONS) else s
 
 
 def _size_from_operands(s: Term, finite: Sequence[Term], lemmas: Lemmas) -> Iterator[Fact]:
@@ -154,14 +156,14 @@ def _size_from_operands(s: Term, finite: Sequence[Term], lemmas: Lemmas) -> Iter
         yield from (lemmas.instance("SizeOfSubset", s, whole) for whole in wholes)
     for part in _parts(s):
         yield from _size_from_operands(part, finite, lemmas)
-    yield from _size(s, lemmas)
+    yield from derive_own_size(s, lemmas)
     if is_builtin(s, "\\") and not _adds_or_removes_one(s):  # all of the second operand may be removed
         yield lemmas.instance("SizeOfSubset", s.args[1], builtin("\\cap", *s.args))
 
 
 def _measures_parts(term: Term) -> bool:
     r"""Whether it measures each set inside a value, as in ``\A p \in pairs : Cardinality(p) = 2``."""
-    sets = (t.args[0] for t in subterms(term) if isinstance(t, Apply) and t.op in (_CARDINALITY, _FINITE))
+    sets = (t.args[0] for t in subterms(term) if isinstance(t, Apply) and t.op in (CARDINALITY, FINITE))
     return any(s.free and not _is_constructed(s) for s in sets)
 
 
@@ -194,10 +196,10 @@ def _is_finite_by_form(s: Term) -> bool:
 
 
 def derive_size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
-    """Facts that give the size and the finiteness of a closed set from those of its parts."""
+    """Facts that give the size and the finiteness of a set from those of its parts."""
     for part in _parts(s):
         yield from derive_size(part, lemmas)
-    yield from _size(s, lemmas)
+    yield from derive_own_size(s, lemmas)
 
 
 def _combined(term: Term, measured: frozenset[Term]) -> Iterator[Term]:
@@ -226,7 +228,7 @@ def _small_sizes(term: Term) -> Iterator[int]:
     """Yield 1 or 2 for each comparison of a cardinality with that number."""
     for t in subterms(term):
         args = t.args if is_builtin_of(t, ("=", "<", "<=")) else ()
-        if any(isinstance(a, Apply) and a.op == _CARDINALITY for a in args):
+        if any(isinstance(a, Apply) and a.op == CARDINALITY for a in args):
             yield from (n for n in (1, 2) if Num(n) in args)
 
 
@@ -240,7 +242,7 @@ def _measured(term: Term, entered: tuple[Bind, ...] = ()) -> Iterator[Term]:
     for t in subterms(term):
         if not isinstance(t, Apply):
             continue
-        if t.op in (_CARDINALITY, _FINITE) and not t.free:
+        if t.op in (CARDINALITY, FINITE) and not t.free:
             yield t.args[0]
         elif is_builtin(t, "\\in") and not t.args[0].free and isinstance(t.args[1], Bind):
             family = t.args[1]
@@ -262,12 +264,13 @@ def _may_be_part(a: Term, b: Term) -> bool:
     return a != _EMPTY and b != _EMPTY and not (is_builtin_of(b, SET_OPERATIONS) and a in b.args)
 
 
-def _size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
+def derive_own_size(s: Term, lemmas: Lemmas) -> Iterator[Fact]:
     """The size of a set, by the operator that it is built with."""
     if isinstance(s, Bind):
         yield from _size_of_comprehension(s, lemmas)
     elif is_builtin(s, "{}"):
-        yield _size_of_list(s.args, lemmas)
+        if not s.free:  # the kernel extends only closed enumerations
+            yield _size_of_list(s.args, lemmas)
     elif _adds_or_removes_one(s):
         rest, one = s.args
         name = "AddElement" if s.op.name == "\\cup" else "RemoveElement"

@@ -8,7 +8,7 @@ that LET is a trigger.  A term under a quantifier gets its law for all values of
 """
 
 import sys
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
 from typing import Final
@@ -18,14 +18,14 @@ from msgspec import Struct
 from tlaverify.encodings.instances import spell_like
 from tlaverify.encodings.lemmas import Lemmas, expand_definitions, read_statements
 from tlaverify.encodings.patterns import Aliases, Head, match_trigger, read_head
-from tlaverify.kernel import rules
+from tlaverify.encodings.sites import Site, generalise, list_sites
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind, open_let
 from tlaverify.kernel.declarations import declared_in
 from tlaverify.kernel.instantiation import NotInstantiable
-from tlaverify.kernel.rewrite import beta, canonical, children, subterms
+from tlaverify.kernel.rewrite import beta, canonical, subterms
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.shapes import is_choose, is_image
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Lambda, Let, Num, Symbol, Term
+from tlaverify.kernel.shapes import is_choose
+from tlaverify.kernel.term import Apply, Binder, Lambda, Let, Num, Symbol, Term
 from tlaverify.kernel.work import at_most
 
 
@@ -44,14 +44,24 @@ class LawSet(Struct, frozen=True):
     generations: int = 0
     is_open: bool = False
 
+    def is_needed(self, statements: Sequence[Term], lemmas: Lemmas) -> bool:
+        """Whether the statements have one of the operators, or had it before it was expanded."""
+        return not self.operators.isdisjoint(lemmas.notation.operators) or any(
+            not self.operators.isdisjoint(_list_operators(statement)) for statement in statements
+        )
+
 
 SELECTIONS: Final = LawSet("ImplicitSelections", frozenset({"SelectSeq"}), 24, generations=3, is_open=True)
 POSITIONS: Final = LawSet("ImplicitPositions", frozenset({"SelectSeq"}), 4, is_open=True)
 BAGS: Final = LawSet("ImplicitBags", frozenset({"BagCardinality"}), 16, generations=3, is_open=True)
 COUNTS: Final = LawSet("ImplicitCounts", frozenset({"Len", "DOMAIN"}), 16, generations=2, is_open=True)
+NUMBERS: Final = LawSet("ImplicitNumbers", frozenset({"CHOOSE"}), 4)
 CHOICES: Final = LawSet("ImplicitChoices", frozenset({"CHOOSE", "\\E", "[->]"}), 12)
 SEQUENCES: Final = LawSet("ImplicitSequences", frozenset({"Seq", "Len"}), 8)
 POWERS: Final = LawSet("ImplicitPowers", frozenset({"^"}), 48, generations=1)
+PICKS: Final = LawSet("ImplicitPicks", frozenset({"CHOOSE"}), 6, is_open=True)
+SIZES: Final = LawSet("ImplicitSizes", frozenset({"Cardinality", "IsFiniteSet", "BagCardinality"}), 0)
+"""These say that a term is a sum.  They get into a query only through the laws that ``sums`` derives."""
 
 
 class _Law(Struct, frozen=True):
@@ -60,41 +70,55 @@ class _Law(Struct, frozen=True):
     trigger: Term
 
 
-class _Site(Struct, frozen=True):
-    """A term of the sequent, and the variables of the binders around it, outermost first."""
-
-    term: Term
-    bounds: tuple[Bound, ...] = ()
-
-
 def instantiate_laws(laws: LawSet, known: Sequence[Term], goal: Term, lemmas: Lemmas) -> list[Fact]:
     """Closed instances that follow from ``lemmas.stated``.  Those of inner terms come first."""
     statements = (goal, *known)
-    notation = lemmas.notation
-    if laws.operators.isdisjoint(notation.operators) and all(
-        laws.operators.isdisjoint(_list_operators(statement)) for statement in statements
-    ):
+    if not laws.is_needed(statements, lemmas):
         return []
-    chooser = _Chooser(laws, known, lemmas)
+    chooser = _Chooser(Triggers(laws, Aliases(known), lemmas), laws)
     for statement in statements:
         chooser.visit(statement, laws.generations)
     return chooser.facts
 
 
-class _Chooser:
-    def __init__(self, laws: LawSet, known: Sequence[Term], lemmas: Lemmas) -> None:
-        self.facts: list[Fact] = []
-        self._set = laws
+class Triggers:
+    """The laws of one module, in the notation of one sequent.
+
+    heads  the operators and binders of the terms that may get a law.
+    """
+
+    def __init__(self, laws: LawSet, aliases: Aliases, lemmas: Lemmas) -> None:
+        self._module = laws.module
         self._lemmas = lemmas
-        self._aliases = Aliases(known)
+        self._aliases = aliases
         self._laws = _read_laws(laws.module, lemmas.list_visible(laws.module))
         self._calls = {
             form: call
             for call, form in lemmas.notation.forms.items()
             if isinstance(call, Lambda) and read_head(call.body) in self._laws
         }
-        self._heads: set[Head] = {*self._laws, *self._calls}
-        self._visited: set[Term] = set()
+        self.heads: Final[set[Head]] = {*self._laws, *self._calls}
+
+    def is_site(self, term: Term) -> bool:
+        return read_head(term) in self.heads
+
+    def instantiate_at(self, term: Term) -> Iterator[Fact]:
+        """The laws whose triggers match the term.  They have its free variables."""
+        if isinstance(term, Apply) and term.op in self._calls:
+            term = beta(self._calls[term.op], term.args)
+        for law in self._laws.get(read_head(term), ()):
+            for found in match_trigger(law.trigger, term, law.variables, self._aliases):
+                values = [found.get(variable) or _make_arbitrary(variable) for variable in law.variables]
+                with suppress(NotInstantiable):
+                    yield _spell_premise(self._lemmas.instantiate_law(self._module, law.name, values), term)
+
+
+class _Chooser:
+    def __init__(self, triggers: Triggers, laws: LawSet) -> None:
+        self.facts: list[Fact] = []
+        self._set = laws
+        self._triggers = triggers
+        self._visited: set[Site] = set()
         self._stated: set[Term] = set()
 
     def visit(self, formula: Term, generations: int) -> None:
@@ -102,10 +126,10 @@ class _Chooser:
         for site in self._list_sites(formula):
             if len(self._stated) >= self._set.most:
                 return
-            if site.term not in self._visited:
-                self._visited.add(site.term)
-                for fact in self._instantiate_at(site):
-                    self._add(fact, generations)
+            if site not in self._visited:
+                self._visited.add(site)
+                for fact in self._triggers.instantiate_at(site.term):
+                    self._add(generalise(fact, site.bounds), generations)
 
     def _add(self, fact: Fact, generations: int) -> None:
         key = canonical(fact.term)
@@ -117,47 +141,14 @@ class _Chooser:
             self.visit(fact.term, generations - 1)
         self.facts.append(fact)
 
-    def _list_sites(self, formula: Term) -> list[_Site]:
-        if self._heads.isdisjoint(_list_heads(formula)):
+    def _list_sites(self, formula: Term) -> list[Site]:
+        if self._triggers.heads.isdisjoint(_list_heads(formula)):
             return []
-        found = [term for term in subterms(formula) if read_head(term) in self._heads]
+        found = [*filter(self._triggers.is_site, subterms(formula))]
         if self._set.is_open and any(term.free for term in found):
-            return list(_open_sites(formula, self._heads, ()))
-        return [_Site(term) for term in reversed(found) if not term.free]
-
-    def _instantiate_at(self, site: _Site) -> Iterator[Fact]:
-        term = site.term
-        if isinstance(term, Apply) and term.op in self._calls:
-            term = beta(self._calls[term.op], term.args)
-        for law in self._laws[read_head(term)]:
-            for found in match_trigger(law.trigger, term, law.variables, self._aliases):
-                values = [found.get(variable) or _make_arbitrary(variable) for variable in law.variables]
-                with suppress(NotInstantiable):
-                    fact = self._lemmas.instantiate_law(self._set.module, law.name, values)
-                    yield _generalise(_spell_premise(fact, term), site.bounds)
-
-
-def _open_sites(term: Term, heads: Container[Head], bounds: tuple[Bound, ...]) -> Iterator[_Site]:
-    """The subterms with these heads, inner ones first."""
-    if isinstance(term, Bind):
-        for domain in term.domains:
-            yield from _open_sites(domain, heads, bounds)
-        if any(read_head(part) in heads for part in subterms(term.body)):
-            own, body = open_bind(term)
-            yield from _open_sites(body, heads, (*bounds, *own))
-    else:
-        for part in children(term):
-            yield from _open_sites(part, heads, bounds)
-    if read_head(term) in heads:
-        yield _Site(term, bounds)
-
-
-def _generalise(fact: Fact, bounds: Sequence[Bound]) -> Fact:
-    """A domain gives its variable a type and a trigger.  An image gives neither, so it is left out."""
-    for bound in reversed(bounds):
-        if bound.symbol in fact.term.free:
-            fact = rules.generalise(fact, (Bound(bound.symbol, None) if is_image(bound.domain) else bound,))
-    return fact
+            sites = list_sites(formula, self._triggers.is_site)
+            return [site if site.term.free else Site(site.term) for site in sites]
+        return [Site(term) for term in reversed(found) if not term.free]
 
 
 def _spell_premise(fact: Fact, term: Term) -> Fact:

@@ -5,11 +5,12 @@ After:  a list of sequents, which must all be proved.  Their hypotheses are sing
 constants in place of existential variables.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from functools import partial
 
 from msgspec import Struct
 
+from tlaverify.encodings import pointwise
 from tlaverify.encodings.applications import Pairs, apply_lemmas
 from tlaverify.encodings.built import instantiate_lemmas, list_built_instances, quantifies_over_space
 from tlaverify.encodings.cardinality import cardinality_facts
@@ -24,6 +25,7 @@ from tlaverify.encodings.laws import (
     BAGS,
     CHOICES,
     COUNTS,
+    NUMBERS,
     POSITIONS,
     POWERS,
     SELECTIONS,
@@ -33,7 +35,7 @@ from tlaverify.encodings.laws import (
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import equate_values
-from tlaverify.encodings.sums import sum_facts
+from tlaverify.encodings.sums import count_facts, sum_facts
 from tlaverify.encodings.unfold import sequence_facts, unfolded
 from tlaverify.encodings.witnesses import negated_goal_instances
 from tlaverify.kernel import rules
@@ -89,7 +91,7 @@ class Splitting(Struct, frozen=True):
     closed       keep the quantifiers of the goal, so that their witnesses get marks (see ``twins``).
     built        add instances for sets and functions that no term names (see ``built``).
     types_first  begin with the types, so that they simplify all other hypotheses.
-    laws         add the laws of sums, selections and bags.  Without types, they can take megabytes.
+    laws         add the laws of sums, selections, bags and fresh numbers.  Without types, they are huge.
     applied      replace the lemmas about folded operators by instances (see ``applications``).
     """
 
@@ -141,24 +143,71 @@ def split(
         if is_preserved(_conclusion(goal), s.known) or (left is not final and is_builtin(left, "TRUE")):
             continue
         for s2, g in _goals(s, left) if how.by_conjunct else [(s, left)]:
-            lemmas = Lemmas(notation)
-            _add_recursion(s2, g, recursive, lemmas, unfolds=unfolds, has_laws=how.laws)
-            if how.applied:
-                _apply_lemmas(s2, g, how.applied)
-            if how.instances:
-                last = _elaborate(s2, g, how, lemmas)
-            else:
-                last = _build(s2, g) if how.built else g
-            if how.instances and (last in s2.hypotheses or is_builtin(last, "TRUE")):  # proved already
-                out.append(_VALID)
-            else:
-                known = equate_values(s2.hypotheses, last) if how.instances or how.built else s2.hypotheses
-                if how.types_first:
-                    known = tuple(sorted(known, key=_is_type, reverse=True))
-                if how.sliced:
-                    known = without_unread_variables(known, last)
-                out.append(OpenSequent(known, last, s2.constants))
+            cases = _add_facts(s2, g, how, recursive, Lemmas(notation), unfolds=unfolds)
+            out += (_finish(case, last, how) for case, last in cases)
     return out or [_VALID]
+
+
+def _add_facts(
+    state: Branch,
+    goal: Term,
+    how: Splitting,
+    recursive: Sequence[Unfolding],
+    lemmas: Lemmas,
+    *,
+    unfolds: bool,
+) -> Iterable[tuple[Branch, Term]]:
+    """Add what the strategy derives for one goal.  Returns the sequents that are left to prove."""
+    given = state.hypotheses
+    _add_recursion(state, goal, recursive, lemmas, unfolds=unfolds, has_laws=how.laws)
+    if how.applied:
+        _apply_lemmas(state, goal, how.applied)
+    if not how.instances:
+        return [(state, _build(state, goal) if how.built else goal)]
+    last = _elaborate(state, goal, how, lemmas)
+    if not how.sizes:
+        return [(state, last)]
+    # Only now, so that the other facts about sizes are not about the sets in these laws.
+    _add_laws(state, [*count_facts(recursive, given, goal, lemmas)], recursive, lemmas)
+    return _compare_pointwise(state, last, lemmas)
+
+
+def _compare_pointwise(state: Branch, goal: Term, lemmas: Lemmas) -> list[tuple[Branch, Term]]:
+    """Assume that two functions of counts differ at a new constant, and state the hypotheses there."""
+    differ = pointwise.state_difference(goal, lemmas)
+    if differ is None:
+        return [(state, goal)]
+    given = state.hypotheses
+    count = len(state.constants)
+    state.assume(rules.consequence(differ, {builtin("~", goal), *lemmas.stated}))
+    point = ref(state.constants[count])
+    for fact, replaced in pointwise.list_instances(given, point, lemmas):
+        state.assume(rules.consequence(fact, lemmas.stated.union(given)))
+        if replaced is not None:
+            state.drop(replaced)
+    if not pointwise.lists_numbers(given):
+        return [(state, builtin("FALSE"))]
+    # A case simplifies only the hypotheses after it.
+    later = [h for h in state.hypotheses if h not in given]
+    for h in later:
+        state.drop(h)
+    is_number = builtin("\\in", point, builtin("Int"))
+    cases = {is_number: state, builtin("~", is_number): state.copy()}
+    for case, branch in cases.items():
+        for h in (case, *later):
+            branch.assume_part(h)
+    return [(branch, builtin("FALSE")) for branch in cases.values()]
+
+
+def _finish(state: Branch, goal: Term, how: Splitting) -> OpenSequent:
+    if how.instances and (goal in state.hypotheses or is_builtin(goal, "TRUE")):  # proved already
+        return _VALID
+    known = equate_values(state.hypotheses, goal) if how.instances or how.built else state.hypotheses
+    if how.types_first:
+        known = tuple(sorted(known, key=_is_type, reverse=True))
+    if how.sliced:
+        known = without_unread_variables(known, goal)
+    return OpenSequent(known, goal, state.constants)
 
 
 def _add_recursion(
@@ -179,7 +228,12 @@ def _add_recursion(
             laws += sequence_facts(unfolding, facts, lemmas)
     if has_laws:
         laws += sum_facts(recursive, given, goal, lemmas)
-        laws += (fact for own in (SELECTIONS, BAGS) for fact in instantiate_laws(own, given, goal, lemmas))
+        for own in (SELECTIONS, BAGS, NUMBERS):
+            laws += instantiate_laws(own, given, goal, lemmas)
+    _add_laws(state, laws, recursive, lemmas)
+
+
+def _add_laws(state: Branch, laws: Sequence[Fact], recursive: Sequence[Unfolding], lemmas: Lemmas) -> None:
     equations = [unfolding.equation for unfolding in recursive]
     for fact in laws:
         state.assume(rules.consequence(fact, lemmas.stated.union(equations)))

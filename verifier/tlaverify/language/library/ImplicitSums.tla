@@ -90,27 +90,77 @@ LEMMA UnionConcatenated ==
                     <=> (\E i \in 1 .. Len(q) : z \in t(q[i])) \/ (\E i \in 1 .. Len(r) : z \in t(r[i]))
 
 -----------------------------------------------------------------------------
+(* Why the indices of a sum are finitely many. *)
+LEMMA FiniteSubset ==
+  ASSUME NEW S, NEW T
+  PROVE  IsFiniteSet(T) /\ S \subseteq T => IsFiniteSet(S)
+
+LEMMA FinitePairs ==
+  ASSUME NEW S, NEW T
+  PROVE  IsFiniteSet(S) /\ IsFiniteSet(T) => IsFiniteSet(S \X T)
+
+LEMMA FiniteByKeys ==
+  ASSUME NEW Key(_), NEW S, NEW T
+  PROVE  IsFiniteSet(T) /\ (\A x \in S : Key(x) \in T) /\ (\A x, y \in S : Key(x) = Key(y) => x = y) => IsFiniteSet(S)
+
+LEMMA FiniteIfExtended ==
+  ASSUME NEW S, NEW T, NEW x, NEW y, NEW z
+  PROVE  IsFiniteSet(S) /\ (\A i \in T : i = x \/ i = y \/ i = z \/ i \in S) => IsFiniteSet(T)
+
+LEMMA PickOfSingleton ==
+  ASSUME NEW e
+  PROVE  (CHOOSE x \in {e} : TRUE) = e
+
+(* This joins a law with the fact that a term is a sum.  The kernel's rules  *)
+(* do that only for formulas without free variables.                         *)
+LEMMA Chained ==
+  ASSUME NEW Condition, NEW Premises, NEW Sum, NEW Law
+  PROVE  (Condition => Sum) => ((Premises => (Sum => Law)) => (Premises /\ Condition => Law))
+
+-----------------------------------------------------------------------------
 (* One sum. *)
 LEMMA SumBounds ==
   ASSUME NEW t(_), NEW v, NEW a, NEW S
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
            /\ v \in Int
-           /\ (\A i \in S : t(i) >= 0) => v >= a /\ \A i \in S : a + t(i) <= v
+           /\ (\A i \in S : t(i) >= 0) => v >= a
            /\ (\A i \in S : t(i) = 0) => v = a
+
+LEMMA SumAboveSummands ==
+  ASSUME NEW t(_), NEW v, NEW a, NEW S
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
+           ((\A i \in S : t(i) >= 0) => v \in Int /\ \A i \in S : a + t(i) <= v)
 
 LEMMA SumOfEquals ==
   ASSUME NEW t(_), NEW v, NEW a, NEW S, NEW c
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) =>
            (c \in Int /\ (\A i \in S : t(i) = c) => v = a + c * Cardinality(S))
 
-(* Two sums that differ at most at x and y. *)
+(* Two sums that differ at most at x, y and z.  The summands there get names, *)
+(* because an encoding splits a sum of IFs into all combinations of cases.    *)
 LEMMA SumChanged ==
-  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW x, NEW y
+  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW x, NEW y, NEW z
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
-           ((\A i \in S \cup T : i = x \/ i = y \/ (i \in S /\ i \in T /\ t(i) = u(i))) =>
-              /\ v \in Int /\ w \in Int
-              /\ w + a + (IF x \in S THEN t(x) ELSE 0) + (IF y \in S /\ y # x THEN t(y) ELSE 0)
-                   = v + b + (IF x \in T THEN u(x) ELSE 0) + (IF y \in T /\ y # x THEN u(y) ELSE 0)))
+           (/\ \A i \in S : i = x \/ i = y \/ i = z \/ (i \in T /\ t(i) = u(i))
+            /\ \A i \in T : i = x \/ i = y \/ i = z \/ i \in S
+            => /\ v \in Int /\ w \in Int
+               /\ \E tx, ty, tz, ux, uy, uz \in Int :
+                    /\ w + a + tx + ty + tz = v + b + ux + uy + uz
+                    /\ IF x \in S THEN tx = t(x) ELSE tx = 0
+                    /\ IF x \in T THEN ux = u(x) ELSE ux = 0
+                    /\ (ty = t(y) \/ y = x \/ y \notin S) /\ (ty = 0 \/ (y # x /\ y \in S))
+                    /\ (uy = u(y) \/ y = x \/ y \notin T) /\ (uy = 0 \/ (y # x /\ y \in T))
+                    /\ (tz = t(z) \/ z = x \/ z = y \/ z \notin S) /\ (tz = 0 \/ (z # x /\ z # y /\ z \in S))
+                    /\ (uz = u(z) \/ z = x \/ z = y \/ z \notin T) /\ (uz = 0 \/ (z # x /\ z # y /\ z \in T))))
+
+(* The second sum lacks the first position, as after Tail. *)
+LEMMA SumShifted ==
+  ASSUME NEW t(_), NEW u(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T
+  PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
+           (/\ \A i \in T : i \in Nat \ {0} /\ i + 1 \in S /\ u(i) = t(i + 1)
+            /\ \A i \in S : i \in Int /\ (i = 1 \/ i - 1 \in T)
+            => /\ v \in Int /\ w \in Int
+               /\ IF 1 \in S THEN v + b = w + a + t(1) ELSE v + b = w + a))
 
 (* The second sum has more summands, or larger ones. *)
 LEMMA SumDominated ==
@@ -129,13 +179,20 @@ LEMMA SumDivided ==
               /\ \A i \in U : i \in S \/ i \in T
               => v \in Int /\ w \in Int /\ z = v + w + c - a - b)))
 
+(* Its summands are the sums of those of the other two. *)
+LEMMA SumAdded ==
+  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW w, NEW z, NEW S
+  PROVE  IsSum(v, 0, [i \in S |-> t(i)], S) => (IsSum(w, 0, [i \in S |-> u(i)], S) =>
+           (IsSum(z, 0, [i \in S |-> s(i)], S) => ((\A i \in S : s(i) = t(i) + u(i)) => z = v + w)))
+
+(* SumDivided for positions in two sequences, of which the first has length m. *)
 LEMMA SumConcatenated ==
-  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW z, NEW c, NEW U,
-         NEW m, NEW n, NEW k
+  ASSUME NEW t(_), NEW u(_), NEW s(_), NEW v, NEW a, NEW S, NEW w, NEW b, NEW T, NEW z, NEW c, NEW U, NEW m
   PROVE  IsSum(v, a, [i \in S |-> t(i)], S) => (IsSum(w, b, [i \in T |-> u(i)], T) =>
            (IsSum(z, c, [i \in U |-> s(i)], U) =>
-             (/\ m \in Nat /\ n \in Nat /\ k = m + n /\ S = 1 .. m /\ T = 1 .. n /\ U = 1 .. k
-              /\ \A i \in S : t(i) = s(i)
-              /\ \A i \in T : u(i) = s(i + m)
+             (/\ m \in Nat
+              /\ \A i \in S : i \in 1 .. m /\ i \in U /\ t(i) = s(i)
+              /\ \A i \in T : i \in Nat \ {0} /\ i + m \in U /\ u(i) = s(i + m)
+              /\ \A i \in U : i \in Int /\ (i \in S \/ i - m \in T)
               => v \in Int /\ w \in Int /\ z = v + w + c - a - b)))
 =============================================================================
