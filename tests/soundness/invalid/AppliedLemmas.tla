@@ -35,4 +35,30 @@ THEOREM Ap09 == ASSUME NEW a, \A x \in {m.id : m \in seen} \ {a} : x \in Node PR
 THEOREM Ap10 == ASSUME NEW a, NEW b, a \in Node PROVE \E x \in {a, b} \cap level : x \in Node OBVIOUS
 \* a witness in a difference is not the removed element
 THEOREM Ap11 == ASSUME NEW a, \E m \in seen : m.id = a PROVE {m.id : m \in seen} \ {a} # {} OBVIOUS
+\* the steps hold, but the sets are larger than the goal's
+THEOREM Ap12 == ASSUME Monotone, level \in Nat PROVE Big(seen) => Big(seen \ {1})
+<1>1. Big(seen) /\ seen' = seen \cup {1} => Big(seen') BY DEF Monotone
+<1>2. Big(seen) /\ seen' = seen \cup {2} => Big(seen') BY DEF Monotone
+<1>3. Big(seen) /\ seen' = seen \cup {3} => Big(seen') BY DEF Monotone
+<1>4. Big(seen) /\ seen' = seen \cup {4} => Big(seen') BY DEF Monotone
+<1>5. Big(seen) /\ seen' = seen \cup {5} => Big(seen') BY DEF Monotone
+<1>6. Big(seen) /\ seen' = seen \cup {6} => Big(seen') BY DEF Monotone
+<1>7. Big(seen) /\ seen' = seen \cup {7} => Big(seen') BY DEF Monotone
+<1>8. Big(seen) /\ seen' = seen \cup {8} => Big(seen') BY DEF Monotone
+<1>9. Big(seen) /\ seen' = seen \cup {9} => Big(seen') BY DEF Monotone
+<1>10. Big(seen) /\ seen' = seen \cup {10} => Big(seen') BY DEF Monotone
+<1> QED BY <1>1 DEF Monotone
+\* the steps hold, but only from the smaller set to the larger
+THEOREM Ap13 == ASSUME Monotone, level \in Nat PROVE Big(seen) => Big(seen')
+<1>1. Big(seen') /\ seen' = seen \ {1} => Big(seen) BY DEF Monotone
+<1>2. Big(seen') /\ seen' = seen \ {2} => Big(seen) BY DEF Monotone
+<1>3. Big(seen') /\ seen' = seen \ {3} => Big(seen) BY DEF Monotone
+<1>4. Big(seen') /\ seen' = seen \ {4} => Big(seen) BY DEF Monotone
+<1>5. Big(seen') /\ seen' = seen \ {5} => Big(seen) BY DEF Monotone
+<1>6. Big(seen') /\ seen' = seen \ {6} => Big(seen) BY DEF Monotone
+<1>7. Big(seen') /\ seen' = seen \ {7} => Big(seen) BY DEF Monotone
+<1>8. Big(seen') /\ seen' = seen \ {8} => Big(seen) BY DEF Monotone
+<1>9. Big(seen') /\ seen' = seen \ {9} => Big(seen) BY DEF Monotone
+<1>10. Big(seen') /\ seen' = seen \ {10} => Big(seen) BY DEF Monotone
+<1> QED BY <1>1 DEF Monotone
 ====

@@ -45,6 +45,17 @@ def test_an_invariant_is_no_layer_for_itself(ask: Ask) -> None:
     assert found["exit"] == 0 and "on top of" not in found["summary"]
 
 
+def test_liveness_that_excludes_reachable_states_gives_no_layer(ask: Ask) -> None:
+    found = ask("Returns.tla -p Inv -x")
+    assert found["exit"] == 10 and "on top of" not in found["summary"]
+
+
+def test_a_layer_with_a_local_name_does_not_spoil_the_proof(ask: Ask) -> None:
+    edit("First ==", "LOCAL First ==")
+    edit("total >= 0", "step >= 0 /\\ total >= 0")
+    assert ask(QUESTION)["exit"] == 0
+
+
 @pytest.mark.parametrize(
     ("old", "new"),
     [

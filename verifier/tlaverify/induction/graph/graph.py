@@ -106,7 +106,7 @@ class ProofGraph(ConjunctGraph[GraphRow]):
     failures  the last attempt at each other cell, if there was one.
     families  for each family of sets such as quorums, theorems about it by their preferred names.
     premises_of_facts  the assumptions from the TLC model that each of these theorems needs.
-    layers    the rows that a theorem shows to be invariants.  They have no cells, and hold after each step.
+    layers    the rows that a theorem shows to be invariants.  They have no cells.
     """
 
     def __init__(self, system: TransitionSystem) -> None:
@@ -191,7 +191,7 @@ class ProofGraph(ConjunctGraph[GraphRow]):
         """The rows that the cell may assume in the next state: they are proved for its action without it."""
         uses = [(k.conjunct, self.plans[k].primed) for k in self.proved]
         dependent = set(reachable([key.conjunct], lambda name: (row for row, used in uses if name in used)))
-        proved = (name for name in self.rows if self.find_proved_plan(CellKey(name, key.column)))
+        proved = (name for name in self.asked if self.find_proved_plan(CellKey(name, key.column)))
         return [name for name in proved if name not in dependent and key.column != INIT]
 
     def find_inductive_subset(self) -> list[str]:

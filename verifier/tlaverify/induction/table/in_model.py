@@ -123,7 +123,8 @@ def check_last(
     Returns the invariants that are false, and an objection if some other step breaks the candidate.
     """
     invariants, coverage, tested = dict(given), Coverage(decider.constants.model), False
-    types = [conjunct.formula for conjunct in candidate.conjuncts if conjunct.name == candidate.added]
+    assumed = candidate.added, *candidate.proved
+    types = [conjunct.formula for conjunct in candidate.conjuncts if conjunct.name in assumed]
     typed = conjunction([*types, candidate.formula])
     for instance, fixed in zip(decider.constants.instances, decider.fix_systems({"": typed}), strict=True):
         for test in list_last_checks(decider.system, instance, fixed, decider.prover.pool):

@@ -1,6 +1,6 @@
 """Find the invariants that the module has proved already.  A table builds on them.
 
-The conjuncts of such a *layer* are rows without cells: every cell and every counterexample assumes them.
+The conjuncts of such a *layer* are rows without cells: each cell and counterexample assumes them before its step.
 The final theorem cites the layer's theorem, so the certificate checks that nothing rests on an open one.
 """
 
@@ -13,15 +13,19 @@ from tlaverify.check.proofs.draft import ByProof
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.check.proofs.rename import words_in
 from tlaverify.check.session.certificate import audit_citations
+from tlaverify.induction.graph.graph import read_exported_names
 from tlaverify.induction.graph.trials import CellTrials, list_obligations
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.table.conjuncts import split_candidate
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.reachable import reachable
-from tlaverify.kernel.term import Apply, Level, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Level, Symbol, Term, conjunction, is_builtin
 from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.printing import called
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.models.modelcheck.machine_closure import looks_machine_closed
+from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 
@@ -52,9 +56,15 @@ def find_layers(
 
 
 def _list_stated(system: TransitionSystem) -> Iterator[Layer]:
-    """The named theorems with a proof, whose premises are a part of the specification."""
+    """The named theorems with a proof, whose premises are a part of the specification.  None uses LOCAL names."""
+    theorems = _list_theorems(system.module)
+    if not theorems:
+        return
     known = set(all_conjuncts(system.specification, system.own))
-    for name, (_, unit) in _list_theorems(system.module).items():
+    if not looks_machine_closed(Instance(system, {})):  # such a premise may exclude reachable states
+        known.difference_update(all_conjuncts(conjunction(system.fairness), system.own))
+    names = read_exported_names(system)
+    for name, (_, unit) in theorems.items():
         if unit.node.proof is None or name not in system.module.exports:
             continue
         with suppress(DiagnosticError):
@@ -63,10 +73,12 @@ def _list_stated(system: TransitionSystem) -> Iterator[Layer]:
                 continue
             premise = claim.args[0]
             formula = claim.args[1].args[0]
+            opening = tuple(s for s in symbols_in(premise, system.own) if s.level is Level.TEMPORAL)
+            used = (*opening, *symbols_in(premise), *symbols_in(formula, system.own))
+            is_citable = all(called(symbol, names) for symbol in used if symbol in system.own)
             is_invariant = level_of(formula, system.definitions) is Level.STATE
-            if is_invariant and known.issuperset(all_conjuncts(premise, system.own)):
-                used = symbols_in(premise, system.own)
-                yield Layer(name, formula, tuple(s for s in used if s.level is Level.TEMPORAL))
+            if is_invariant and is_citable and known.issuperset(all_conjuncts(premise, system.own)):
+                yield Layer(name, formula, opening)
 
 
 def _lie_below(layers: Sequence[Layer], given: Sequence[tuple[str, Term]], system: TransitionSystem) -> bool:

@@ -14,7 +14,7 @@ from tlaverify.induction.tactics.notation import Notation
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.shapes import is_choose, is_universal
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Apply, Term
+from tlaverify.kernel.term import Apply, Term, is_builtin_of
 
 _MAX_SETS: Final = 4
 """Each takes a query, and the user mends one at a time."""
@@ -26,7 +26,10 @@ def list_missing_finiteness(notation: Notation, key: CellKey) -> Iterator[str]:
     rows = builder.graph.rows
     sites = find_sites(builder.list_terms(key, CellPlan()), notation.system.own, _find_measured_set)
     sets = [(site, members) for site in sites if (members := _find_measured_set(site.term)) is not None]
-    for site, members in [pair for pair in sets if not notation.is_constant(pair[1])][:_MAX_SETS]:
+    doubtful = [
+        (site, s) for site, s in sets if not (notation.is_constant(s) or is_builtin_of(s, ("{}", "..")))
+    ]
+    for site, members in doubtful[:_MAX_SETS]:
         claim = site.close(Apply(IS_FINITE, (members,)))
         cited = notation.cite_assumptions([claim, *(row.formula for row in rows.values())])
         proof = replace(cited, definitions=deduplicate((*rows, *cited.definitions)))

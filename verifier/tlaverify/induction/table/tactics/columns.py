@@ -24,8 +24,8 @@ _COLUMN_TWINS: Final = replace(TWINS, factor=0.95)
 def prove_column(table: OpenTable, column: CellKey) -> Iterator[CellPlan]:
     """All conjuncts at once, unless most of them have their proofs."""
     graph = table.graph
-    rows = tuple(graph.rows)
-    if 2 * sum(table.is_open(CellKey(name, column.column)) for name in rows) <= len(graph.asked):
+    rows = tuple(graph.asked)  # the step for all rows would assume the layers in the next state, too
+    if 2 * sum(table.is_open(CellKey(name, column.column)) for name in rows) <= len(rows):
         return
     last = table.earlier.get(column)
     if last and last.effort in (SORTED, _COLUMN_TWINS):  # the attempts before it would fail again
