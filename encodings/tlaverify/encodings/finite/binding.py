@@ -13,6 +13,8 @@ from tlaverify.encodings.finite.quantifiers import ground_domains
 from tlaverify.encodings.finite.spaces import as_space
 from tlaverify.encodings.finite.symbolic import (
     Elements,
+    Entry,
+    ListedFunction,
     RecursiveFunction,
     Space,
     Symbolic,
@@ -69,7 +71,12 @@ def ground_function(
     grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame, itself: Symbol | None = None
 ) -> Symbolic | None:
     """``[x \\in S |-> e]``.  In a recursive definition, e calls the function ``itself``."""
-    columns = [grounder.list_keys(domain) for domain in ground_domains(grounder, term, env, frame)]
+    domains = ground_domains(grounder, term, env, frame)
+    if grounder.combine.has_entries and itself is None and len(domains) == 1:
+        elements, is_whole = grounder.list_elements(domains[0])
+        if not all(isinstance(element, Value) for element, _ in elements):
+            return grounder.combine.restrict(_ground_entries(grounder, term, elements, env, frame), is_whole)
+    columns = [grounder.list_keys(domain) for domain in domains]
     rows = list_rows(grounder, [list(keys.items()) for keys, _ in columns])
     arguments: dict[Value, tuple[Value, ...]] = {row[0] if len(row) == 1 else row: row for row, _ in rows}
     domain = dict(zip(arguments, (guard for _, guard in rows), strict=True))
@@ -89,6 +96,19 @@ def ground_function(
         env = {**env, itself: RecursiveFunction(domain, compute)}
     made = make_function({key: compute(key) for key in domain}, domain)
     return grounder.combine.restrict(made, grounder.circuit.and_(defined for _, defined in columns))
+
+
+def _ground_entries(
+    grounder: Grounder, term: Bind, keys: Elements, env: Env, frame: SymbolicFrame
+) -> ListedFunction:
+    guards: dict[Symbolic, list[Lit]] = {}
+    for key, guard in keys:  # a union of two domains has their common keys twice
+        guards.setdefault(key, []).append(guard)
+    entries = []
+    for key, own in guards.items():
+        value = grounder.value(term.body, bind_row(term, [key], env), frame)
+        entries.append(Entry(key, or_undefined(value), grounder.circuit.or_(own)))
+    return ListedFunction(entries)
 
 
 def _is_used_whole(function: Symbol, term: Term) -> bool:

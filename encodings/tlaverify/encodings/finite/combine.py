@@ -1,5 +1,6 @@
 """Join formulas, merge symbolic values, and list the concrete values that one may have."""
 
+from collections import Counter
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from itertools import product
 from math import inf, prod
@@ -10,6 +11,8 @@ from tlaverify.encodings.finite.symbolic import (
     Cases,
     Choice,
     Elements,
+    Entry,
+    ListedFunction,
     ListedSet,
     Symbolic,
     SymbolicFunction,
@@ -34,7 +37,7 @@ _MAX_PER_ELEMENT: Final = 256
 """An element with more possible values makes its set a ``ListedSet``."""
 
 SETS: Final = (frozenset, SymbolicSet, ListedSet)
-FUNCTIONS: Final = (tuple, values.Function, SymbolicFunction)
+FUNCTIONS: Final = (tuple, values.Function, SymbolicFunction, ListedFunction)
 _Branches = Sequence[tuple[Lit, Symbolic]]
 
 
@@ -50,6 +53,8 @@ class Combine:
         self._structures: Final[dict[Choice, Symbolic | None]] = {}
         self.is_sparse = False
         """Whether a state has a set of few unknown records.  Listing their values would undo that."""
+        self.has_entries = False
+        """Whether an unknown is a ``ListedFunction``.  The functions that are built from it must be, too."""
 
     def all_of(self, parts: Iterable[Ternary]) -> Ternary:
         formulas = list(parts)
@@ -296,7 +301,27 @@ class Combine:
             return ListedSet(items)
         return SymbolicSet({e: guard for e, guard in items if isinstance(e, Value) and guard != FALSE})
 
-    def _merge_functions(self, branches: _Branches) -> SymbolicFunction:
+    def _merge_entries(self, branches: _Branches) -> ListedFunction:
+        """An update keeps the objects of most keys, so the branches share these entries."""
+        guards = [guard for guard, _ in branches]
+        by_key: dict[tuple[Symbolic, int], dict[int, Entry]] = {}
+        for branch, (_, f) in enumerate(branches):
+            if (entries := list_entries(f)) is None:
+                raise TooLarge
+            repeats: Counter[Symbolic] = Counter()
+            for entry in entries:
+                by_key.setdefault((entry.key, repeats[entry.key]), {})[branch] = entry
+                repeats[entry.key] += 1
+        merged = []
+        for (key, _), own in by_key.items():
+            value = self.merge(self._complete([(guards[n], entry.value) for n, entry in own.items()]))
+            present = self._select(guards, [own[n].guard if n in own else FALSE for n in range(len(guards))])
+            merged.append(Entry(key, or_undefined(value), present))
+        return ListedFunction(merged)
+
+    def _merge_functions(self, branches: _Branches) -> SymbolicFunction | ListedFunction:
+        if any(isinstance(value, ListedFunction) for _, value in branches):
+            return self._merge_entries(branches)
         functions = [(guard, f) for guard, value in branches if (f := as_function(value)) is not None]
         guards = [guard for guard, _ in functions]
         merged = SymbolicFunction({}, is_sequence=all(f.is_sequence for _, f in functions))
@@ -350,6 +375,15 @@ def as_function(value: Symbolic) -> SymbolicFunction | None:
     if isinstance(value, FiniteFunction):
         return SymbolicFunction(dict(pairs(value)), is_sequence=isinstance(value, tuple))
     return value if isinstance(value, SymbolicFunction) else None
+
+
+def list_entries(value: Symbolic) -> list[Entry] | None:
+    """The entries of a function with a finite domain; None for other values."""
+    if isinstance(value, ListedFunction):
+        return value.entries
+    if (f := as_function(value)) is None or f.numbers is not None:
+        return None
+    return [Entry(key, f.items[key], guard) for key, guard in f.domain().items()]
 
 
 def make_function(items: Mapping[Value, Symbolic], guards: Mapping[Value, Lit] | None = None) -> Symbolic:

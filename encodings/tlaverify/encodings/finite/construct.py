@@ -8,12 +8,14 @@ from typing import Final
 from tlaverify.encodings.finite import numbers, sequences
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import MAX_ELEMENTS, as_function, make_function
+from tlaverify.encodings.finite.entries import list_domain, look_up, tabulate_entries, update_entries
 from tlaverify.encodings.finite.spaces import estimate_size, make_part
 from tlaverify.encodings.finite.symbolic import (
     NEVER,
     Cases,
     Choice,
     Elements,
+    ListedFunction,
     ListedSet,
     OpaqueSequence,
     RecursiveFunction,
@@ -118,6 +120,10 @@ def _operate_on_function(
         if name != "APPLY":
             raise TooLarge
         return _apply(grounder, first.domain, first.at, rest[0])
+    if isinstance(first, ListedFunction):
+        return _operate_on_entries(grounder, name, first, rest)
+    if name == "\\o" and isinstance(rest[0], ListedFunction):
+        return construct(grounder, name, [first, tabulate_entries(grounder, rest[0])])
     if (f := as_function(first)) is None:
         is_applicable = isinstance(first, LazyFunction | str)
         return lift(grounder, [first, *rest], partial(grounder.strict, name)) if is_applicable else None
@@ -133,6 +139,18 @@ def _operate_on_function(
     if name == "EXCEPT":
         return _update(grounder, f, *rest)
     return sequences.OPERATORS[name](grounder, sequences.as_sequence(grounder, f), rest)
+
+
+def _operate_on_entries(
+    grounder: Grounder, name: str, f: ListedFunction, rest: Sequence[Symbolic]
+) -> Symbolic | None:
+    if name == "DOMAIN":
+        return list_domain(f.entries)
+    if name == "APPLY":
+        return look_up(grounder, f.entries, *rest)
+    if name == "EXCEPT":
+        return update_entries(grounder, f, *rest)
+    return construct(grounder, name, [tabulate_entries(grounder, f), *rest])
 
 
 def _apply(

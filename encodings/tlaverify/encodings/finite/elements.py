@@ -9,11 +9,14 @@ from typing import Final
 
 from tlaverify.encodings.finite.circuit import TRUE, Lit
 from tlaverify.encodings.finite.combine import SETS, elements_of, make_function
+from tlaverify.encodings.finite.construct import list_distinct
 from tlaverify.encodings.finite.sequences import make_sequence
 from tlaverify.encodings.finite.spaces import as_space, estimate_size, list_fields
 from tlaverify.encodings.finite.symbolic import (
     Cases,
     Choice,
+    Entry,
+    ListedFunction,
     ListedSet,
     OpaqueSequence,
     Space,
@@ -108,17 +111,20 @@ def _pick_subset(grounder: Grounder, space: Space, most: int | None) -> Symbolic
             most = grounder.cut_size(
                 limits.elements, f"at most {limits.elements} elements of each kind in a large set"
             )
-        grounder.combine.is_sparse = True
-        # With its own unknowns, each kind of message is seen only by the formulas that are about it.
-        guards = {kind: _new_prefix(grounder, most) for kind in _list_united(grounder, base)}
-        return ListedSet(
-            [(_pick_inner(grounder, kind), guard) for kind, own in guards.items() for guard in own]
-        )
+        return _pick_few(grounder, base, most)
     elements, defined = grounder.list_elements(base)
     chosen = [
         (element, grounder.circuit.and_((guard, _new_membership(grounder)))) for element, guard in elements
     ]
     return or_undefined(grounder.combine.restrict(grounder.combine.make_set(chosen), defined))
+
+
+def _pick_few(grounder: Grounder, base: Symbolic, most: int) -> ListedSet:
+    """A subset with so many unknown elements of each kind."""
+    grounder.combine.is_sparse = True
+    # With its own unknowns, each kind of message is seen only by the formulas that are about it.
+    guards = {kind: _new_prefix(grounder, most) for kind in _list_united(grounder, base)}
+    return ListedSet([(_pick_inner(grounder, kind), guard) for kind, own in guards.items() for guard in own])
 
 
 def _list_united(grounder: Grounder, members: Symbolic) -> list[Symbolic]:
@@ -132,12 +138,43 @@ def _list_united(grounder: Grounder, members: Symbolic) -> list[Symbolic]:
 
 def _pick_function(grounder: Grounder, space: Space, most: int | None) -> Symbolic:
     domain, codomain = space.parts
+    if isinstance(domain, ListedSet) and _has_wide_elements(grounder, domain):
+        grounder.cut(f"at most {len(domain.items)} entries in a function on a set of the state")
+        return _pick_entries(grounder, domain, codomain)
     keys, defined = grounder.list_keys(domain)
     picked = SymbolicFunction(
         {key: pick_element(grounder, codomain) for key in keys},
         {key: guard for key, guard in keys.items() if guard != TRUE},
         domain if isinstance(domain, Value) and is_unbounded(domain) and keys else None,
     )
+    return or_undefined(grounder.combine.restrict(picked, defined))
+
+
+def _has_wide_elements(grounder: Grounder, members: ListedSet) -> bool:
+    combine = grounder.combine
+    return any(combine.count_alternatives(e, len(combine.window)) > _MAX_LISTED for e, _ in members.items)
+
+
+def _pick_partial_function(grounder: Grounder, space: Space, most: int | None) -> Symbolic:
+    domains, codomain = space.parts
+    if codomain == frozenset():
+        return ()
+    subsets = as_space(grounder, domains)
+    while subsets is not None and subsets.op == "filter":  # the user asserts the test
+        subsets = as_space(grounder, subsets.parts[0])
+    keys = subsets.parts[0] if subsets is not None and subsets.op == "SUBSET" else frozenset()
+    if estimate_size(grounder, keys) <= _MAX_LISTED:
+        return _pick_function(grounder, Space("[->]", (_pick_inner(grounder, domains), codomain)), None)
+    count = grounder.limits.entries
+    count = grounder.cut_size(count, f"at most {count} entries of each kind in a bag or a partial function")
+    return _pick_entries(grounder, _pick_few(grounder, keys, count), codomain)
+
+
+def _pick_entries(grounder: Grounder, keys: ListedSet, codomain: Symbolic) -> Symbolic:
+    """Of equal keys, only the first gets an entry.  So the values need no further condition."""
+    grounder.combine.has_entries = True
+    distinct, defined = list_distinct(grounder, keys)
+    picked = ListedFunction([Entry(key, _pick_inner(grounder, codomain), guard) for key, guard in distinct])
     return or_undefined(grounder.combine.restrict(picked, defined))
 
 
@@ -180,6 +217,7 @@ def _pick_inner(grounder: Grounder, members: Symbolic) -> Symbolic:
 _STRUCTURES: Final[Mapping[str, Callable[[Grounder, Space, int | None], Symbolic]]] = {
     "SUBSET": _pick_subset,
     "[->]": _pick_function,
+    "partial": _pick_partial_function,
     "RECSET": _pick_fields,
     "\\X": _pick_fields,
     "Seq": _pick_sequence,

@@ -51,6 +51,7 @@ from tlaverify.models.evaluate import values
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.frames import Frame as ConcreteFrame
 from tlaverify.models.evaluate.machine import Machine
+from tlaverify.models.evaluate.partial_functions import match_partial_functions
 from tlaverify.models.evaluate.rules import NATIVE, STRICT
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import LazySet, Undefined, Value
@@ -94,6 +95,7 @@ class Limits(Struct, frozen=True):
     length    of an unknown sequence.
     listed    the size of the largest set whose unknown subset has an input for each element.
     elements  the number of elements in an unknown subset of a larger set.
+    entries   likewise, in an unknown function whose domain is a subset of a large set.
     numbers   the values of an unknown in a large set of integers; None for an integer of the SMT solver.
     depth     of recursive calls.  A recursion on an unknown n also descends from 0 to -1, -2 and so on.
     """
@@ -101,6 +103,7 @@ class Limits(Struct, frozen=True):
     length: int = 2
     listed: int = 2_000
     elements: int = 3
+    entries: int = 2
     depth: int = 100
     numbers: range | None = None
 
@@ -300,6 +303,9 @@ class Grounder:
             return None
         if name in RULES:
             return self._as_boolean(self.formula(term, env, frame))
+        if name == "UNION" and (operands := match_partial_functions(args[0])):
+            domains, codomain = (or_undefined(self.value(operand, env, frame)) for operand in operands)
+            return Space("partial", (domains, codomain))
         if name == "UNION" and is_image(args[0]):
             # listing the set of sets is exponential
             members, defined = list_images(self, args[0], env, frame)

@@ -7,7 +7,8 @@ so.
 from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE
-from tlaverify.encodings.finite.combine import SETS, as_function, elements_of
+from tlaverify.encodings.finite.combine import SETS, as_function, elements_of, list_entries
+from tlaverify.encodings.finite.entries import compare_entries
 from tlaverify.encodings.finite.numbers import compare_numbers, is_among
 from tlaverify.encodings.finite.spaces import as_space, member_of_space
 from tlaverify.encodings.finite.symbolic import (
@@ -16,6 +17,7 @@ from tlaverify.encodings.finite.symbolic import (
     UNDEFINED,
     Cases,
     Choice,
+    ListedFunction,
     OpaqueSequence,
     RecursiveFunction,
     Space,
@@ -88,6 +90,11 @@ class Relations:
             return two_valued(compare_numbers(self._combine, "=", a, b))
         if isinstance(a, _ANY_SET) and isinstance(b, _ANY_SET):
             return self._combine.all_of((self.subset(a, b), self.subset(b, a)))
+        if isinstance(a, ListedFunction) or isinstance(b, ListedFunction):
+            left = list_entries(a)
+            right = list_entries(b)
+            if left is not None and right is not None:
+                return compare_entries(self._grounder, left, right)
         f, g = as_function(a), as_function(b)
         if f is not None and g is not None:
             return self._compare_functions(f, g)

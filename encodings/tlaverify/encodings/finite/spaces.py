@@ -5,16 +5,27 @@ from math import inf, prod
 from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
-from tlaverify.encodings.finite.combine import MAX_ELEMENTS, SETS, as_function, elements_of, make_function
+from tlaverify.encodings.finite.combine import (
+    MAX_ELEMENTS,
+    SETS,
+    as_function,
+    elements_of,
+    list_entries,
+    make_function,
+)
+from tlaverify.encodings.finite.entries import list_domain, tabulate_entries
 from tlaverify.encodings.finite.numbers import as_number, compare_numbers, is_between
 from tlaverify.encodings.finite.sequences import as_sequence
 from tlaverify.encodings.finite.symbolic import (
     NEVER,
+    UNDEFINED,
     Cases,
     Choice,
     Elements,
+    ListedFunction,
     Space,
     Symbolic,
+    SymbolicFunction,
     SymbolicSet,
     Ternary,
     TooLarge,
@@ -25,6 +36,7 @@ from tlaverify.encodings.finite.symbolic import (
 )
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.lazy import FunctionSet, Powerset, Product, RecordSet, Sequences
+from tlaverify.models.evaluate.partial_functions import PartialFunctions
 from tlaverify.models.evaluate.parts import BigUnion, CapOrDiff, Cup
 from tlaverify.models.evaluate.reach import Reach, within
 from tlaverify.models.evaluate.show import tabulate
@@ -51,6 +63,8 @@ def as_space(grounder: Grounder, s: Symbolic) -> Space | None:
         return Space("Seq", (s.base,))
     if isinstance(s, Cup):
         return Space("\\cup", (s.left, s.right))
+    if isinstance(s, PartialFunctions):
+        return Space("partial", (s.domains, s.codomain))
     if isinstance(s, BigUnion) and isinstance(s.family, frozenset):
         return Space("\\cup", tuple(ORDER.sorted(s.family)))
     if isinstance(s, CapOrDiff):
@@ -94,6 +108,8 @@ def member_of_space(grounder: Grounder, value: Symbolic, s: Space) -> Ternary:
     if s.op == "..":
         numbers, conditions = zip(*(as_number(combine, n) for n in (value, *s.parts)), strict=True)
         return combine.cases([(grounder.circuit.and_(conditions), two_valued(is_between(combine, *numbers)))])
+    if s.op == "partial" or isinstance(value, ListedFunction):
+        return _member_by_entries(grounder, value, s)
     if (f := as_function(value)) is None:
         return grounder.relations.compare_kinds(value)
     domain = f.domain()
@@ -115,6 +131,19 @@ def member_of_space(grounder: Grounder, value: Symbolic, s: Space) -> Ternary:
     return combine.all_of(parts)
 
 
+def _member_by_entries(grounder: Grounder, value: Symbolic, s: Space) -> Ternary:
+    """Membership in a set of functions, if the value or the set has a domain that is not known."""
+    if isinstance(value, ListedFunction) and s.op not in ("partial", "[->]"):
+        return grounder.member(tabulate_entries(grounder, value), s)
+    if (entries := list_entries(value)) is None:
+        return UNDEFINED if isinstance(value, SymbolicFunction) else grounder.relations.compare_kinds(value)
+    combine = grounder.combine
+    domains, codomain = s.parts
+    relate = grounder.member if s.op == "partial" else grounder.equal
+    fits = (combine.implied(entry.guard, grounder.member(entry.value, codomain)) for entry in entries)
+    return combine.all_of([relate(list_domain(entries), domains), *fits])
+
+
 def estimate_size(grounder: Grounder, s: Symbolic) -> float:
     """An upper bound on the number of possible elements; infinite if they cannot all be listed."""
     if isinstance(s, SETS):
@@ -133,6 +162,8 @@ def _estimate_from_parts(grounder: Grounder, s: Symbolic) -> float:
         return inf if size is None else min(size, _HUGE)
     if space.op in ("Seq", ".."):
         return inf
+    if space.op == "partial":
+        return _estimate_partial(grounder, *space.parts)
     parts = list_fields(space).values() if space.op == "RECSET" else space.parts
     sizes = [estimate_size(grounder, part) for part in parts]
     if space.op in ("\\cup", "filter") or inf in sizes:
@@ -141,6 +172,27 @@ def _estimate_from_parts(grounder: Grounder, s: Symbolic) -> float:
         base = 2 if space.op == "SUBSET" else min(sizes[1], MAX_ELEMENTS + 1)
         return min(float(base ** min(sizes[0], 40)), _HUGE)
     return min(prod(sizes), _HUGE)
+
+
+def _estimate_partial(grounder: Grounder, domains: Symbolic, codomain: Symbolic) -> float:
+    count = estimate_size(grounder, domains)
+    if count > MAX_ELEMENTS:
+        return inf if inf in (count, estimate_size(grounder, codomain)) else _HUGE
+    members = (Space("[->]", (own, codomain)) for own, _ in grounder.list_elements(domains)[0])
+    return sum(estimate_size(grounder, member) for member in members)
+
+
+def _list_partial(grounder: Grounder, domains: Symbolic, codomain: Symbolic) -> tuple[Elements, Lit]:
+    circuit = grounder.circuit
+    listed, defined = grounder.list_elements(domains)
+    elements: Elements = []
+    for domain, guard in listed:
+        functions, is_whole = grounder.list_elements(Space("[->]", (domain, codomain)))
+        elements += ((f, circuit.and_((guard, own))) for f, own in functions)
+        defined = circuit.and_((defined, circuit.or_((-guard, is_whole))))
+        if len(elements) > MAX_ELEMENTS:
+            raise TooLarge
+    return elements, defined
 
 
 def list_elements(grounder: Grounder, s: Symbolic | None) -> tuple[Elements, Lit]:
@@ -164,6 +216,8 @@ def list_elements(grounder: Grounder, s: Symbolic | None) -> tuple[Elements, Lit
         return _list_interval(grounder, s)
     if s.op == "Seq" or inf > estimate_size(grounder, s) > MAX_ELEMENTS:
         raise TooLarge
+    if s.op == "partial":
+        return _list_partial(grounder, *s.parts)
     parts = [
         grounder.list_elements(part) for part in (list_fields(s).values() if s.op == "RECSET" else s.parts)
     ]

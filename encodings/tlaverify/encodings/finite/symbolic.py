@@ -97,6 +97,23 @@ class SymbolicFunction(Struct, eq=False):
         return {k: self.guards.get(k, TRUE) for k in self.items}
 
 
+class Entry(NamedTuple):
+    """An argument of a function, its value, and the condition that it is in the domain."""
+
+    key: Symbolic
+    value: Symbolic
+    guard: Lit
+
+
+class ListedFunction(Struct, eq=False):
+    """A function whose arguments have too many possible values for a ``SymbolicFunction``, such as a bag.
+
+    Entries whose guards are true may have equal keys, but then they have equal values.
+    """
+
+    entries: list[Entry]
+
+
 class Ternary(NamedTuple):
     """A three-valued formula: TRUE if ``holds``, FALSE if ``fails``, otherwise undefined."""
 
@@ -118,7 +135,9 @@ def two_valued(lit: Lit) -> Ternary:
 
 
 class Space(Struct, eq=False):
-    r"""A set that is not listed: ``op`` is SUBSET, [->], RECSET, \X, Seq, \cup, .. or "filter".
+    r"""A set that is not listed: ``op`` is SUBSET, [->], RECSET, \X, Seq, \cup, .., "filter" or "partial".
+
+    The parts of "partial" are a set of domains and a codomain.  It has the functions on each of the domains.
 
     test  for a filter, the condition on an element of its only part.
     most  for a filter, the size or length beyond which no element passes the test, if that is known.
@@ -139,6 +158,7 @@ Symbolic = (
     | ListedSet
     | Space
     | SymbolicFunction
+    | ListedFunction
     | OpaqueSequence
     | RecursiveFunction
 )
@@ -170,6 +190,9 @@ def decode(value: Symbolic, model: Assignment) -> Value:
         return frozenset(item for item, guard in value.items.items() if model.holds(guard))
     if isinstance(value, ListedSet):
         return frozenset(decode(item, model) for item, guard in value.items if model.holds(guard))
+    if isinstance(value, ListedFunction):
+        present = (entry for entry in value.entries if model.holds(entry.guard))
+        return function({decode(entry.key, model): decode(entry.value, model) for entry in present})
     if not isinstance(value, SymbolicFunction):
         return NO_VALUE
     items = {

@@ -17,6 +17,7 @@ from tlaverify.encodings.finite.symbolic import (
     Cases,
     Choice,
     Elements,
+    ListedFunction,
     ListedSet,
     Symbolic,
     SymbolicFunction,
@@ -283,6 +284,8 @@ def _is_defined(circuit: Circuit, value: Symbolic) -> Lit:
         parts = [(case, guard) for guard, case in split(value)]
     elif isinstance(value, SymbolicFunction):
         parts = [(value.items[key], guard) for key, guard in value.domain().items()]
+    elif isinstance(value, ListedFunction):
+        parts = [(part, entry.guard) for entry in value.entries for part in (entry.key, entry.value)]
     elif isinstance(value, ListedSet):
         parts = value.items
     return circuit.and_(

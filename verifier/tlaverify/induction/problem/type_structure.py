@@ -11,7 +11,7 @@ from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.operators import BUILDERS
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Definitions
-from tlaverify.kernel.shapes import is_filter, is_image
+from tlaverify.kernel.shapes import is_filter
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -25,6 +25,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
+from tlaverify.models.evaluate.partial_functions import match_partial_functions
 from tlaverify.models.systems.unfold import unfold_head
 
 _BASIC: Final = ("..", "Nat", "Int", "SUBSET")
@@ -132,14 +133,11 @@ class TypeStructure:
 
     def match_partial(self, type_: Term) -> tuple[Term, Term] | None:
         r"""K and V if the set is ``UNION {[D -> V] : D \in SUBSET K}``."""
-        inner = type_.args[0] if is_builtin(type_, "UNION") else None
-        if not is_image(inner) or len(inner.bounds) > 1:
+        parts = match_partial_functions(type_.args[0]) if is_builtin(type_, "UNION") else None
+        if parts is None:
             return None
-        domains, functions = inner.bounds[0].domain, inner.body
-        if not is_builtin(domains, "SUBSET") or not is_builtin(functions, "[->]"):
-            return None
-        same = functions.args[0] == ref(inner.bounds[0].symbol)
-        return (domains.args[0], functions.args[1]) if same else None
+        domains, values = parts
+        return (domains.args[0], values) if is_builtin(domains, "SUBSET") else None
 
     def is_number(self, type_: Term) -> bool:
         """Whether the set contains integers, according to its definition."""

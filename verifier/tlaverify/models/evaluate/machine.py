@@ -11,6 +11,7 @@ from tlaverify.models.evaluate.binders import bind
 from tlaverify.models.evaluate.enabled import enabled
 from tlaverify.models.evaluate.frames import Closure, Env, Frame, Thunk
 from tlaverify.models.evaluate.kleene import all_of, any_of, negate
+from tlaverify.models.evaluate.partial_functions import make_partial_functions, match_partial_functions
 from tlaverify.models.evaluate.rules import NATIVE, STRICT, from_truth
 from tlaverify.models.evaluate.values import (
     FALSE,
@@ -200,6 +201,14 @@ class Machine:
                 inner[d.symbol] = Thunk(d.body, dict(inner))
         return inner
 
+    def _union(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Result:
+        if parts := match_partial_functions(args[0]):
+            functions = make_partial_functions(*(self.value(part, env, frame) for part in parts))
+            if functions is not None:
+                return functions
+        family = self.value(args[0], env, frame)
+        return family if isinstance(family, Undefined) else STRICT["UNION"]((family,), self.work)
+
     def _and(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Result:
         return from_truth(all_of(self.truth(a, env, frame) for a in args))
 
@@ -322,6 +331,7 @@ _LAZY: Final[dict[str, Callable[[Machine, tuple[Term, ...], Env, Frame], Result]
     "~": Machine._not,
     "=>": Machine._implies,
     "<=>": Machine._iff,
+    "UNION": Machine._union,
     "IF": Machine._if,
     "CASE": Machine._case,
     "EXCEPT": Machine._except,
