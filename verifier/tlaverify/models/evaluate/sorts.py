@@ -4,7 +4,7 @@ TLA+ is untyped, so the result is a heuristic.  It is only used to choose values
 used with two different sorts, the first one counts.
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping
 from typing import Final
 
 from tlaverify.kernel.operators import OPERATORS, PREDICATES
@@ -110,10 +110,14 @@ Env = Mapping[Symbol, Meaning]
 
 
 class Sorts:
-    """The sorts of declared symbols, inferred from the terms given to ``analyse``."""
+    """The sorts of declared symbols, inferred from the terms given to ``analyse``.
 
-    def __init__(self, definitions: Definitions) -> None:
+    nulls  constants that may stand for "none" in several sorts, and so must not unify these.
+    """
+
+    def __init__(self, definitions: Definitions, nulls: Container[Symbol] = ()) -> None:
         self._definitions = definitions
+        self._nulls = nulls
         self._symbols: dict[Symbol, Sort] = {}
         self._bodies: dict[Symbol, tuple[tuple[Sort, ...], Sort]] = {}
         self._steps = 0
@@ -159,7 +163,7 @@ class Sorts:
             return self._defined(term, env).representative
         for a in term.args:
             self._sort(a, env)
-        return self.of(term.op)
+        return Sort() if term.op in self._nulls else self.of(term.op)
 
     def _operator(self, term: Term, env: Env) -> Meaning:
         """The sort of an argument, or a function from sorts to sorts if it is an operator."""
