@@ -1,5 +1,6 @@
 r"""Read the types that a formula states in other words than ``v \in S``."""
 
+from tlaverify.induction.assumptions.implied_types import read_implied_types
 from tlaverify.induction.problem.formulas import is_constant, unfold_conjuncts
 from tlaverify.induction.problem.types import extract_typing, read_stated_type
 from tlaverify.kernel.binders import fresh, instantiate, open_bind
@@ -12,7 +13,10 @@ from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 
 
 def list_typed(system: TransitionSystem, formula: Term) -> dict[Symbol, Term]:
-    r"""For each variable, a conjunct that lists its values: ``v \in S`` or ``\E A \in S : v = F(A)``."""
+    r"""For each variable, a conjunct that lists its values: ``v \in S`` or ``\E A \in S : v = F(A)``.
+
+    For a type that is stated in two halves, it is the conjunct that they imply.
+    """
     found: dict[Symbol, Term] = {}
     for part in all_conjuncts(formula, system.own):
         typing, head = extract_typing(system, part, ""), unfold_head(part, system.own)
@@ -22,7 +26,8 @@ def list_typed(system: TransitionSystem, formula: Term) -> dict[Symbol, Term]:
             if set(variables_in(head, system.own)) == values.keys():
                 variables = [v for v, value in values.items() if not variables_in(value, system.own)]
         found = dict.fromkeys(variables, part) | found
-    return found
+    implied = read_implied_types(unfold_conjuncts(formula, system.definitions), system.definitions)
+    return {variable: builtin("\\in", ref(variable), type_) for variable, type_ in implied.items()} | found
 
 
 def list_assigned(system: TransitionSystem, formula: Term) -> dict[Symbol, Term]:

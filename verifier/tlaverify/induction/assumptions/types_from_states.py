@@ -13,19 +13,22 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from operator import le
-from typing import Final
+from typing import Final, NamedTuple
 
 from tlaverify.induction.problem.formulas import list_bounds, unite
-from tlaverify.induction.problem.types import INDICES, Typing, extract_typing, make_typing
-from tlaverify.kernel.binders import bind, fresh
+from tlaverify.induction.problem.types import (
+    INDICES,
+    Typing,
+    extract_typing,
+    make_typing,
+    write_partial_functions,
+)
 from tlaverify.kernel.mentions import reached, reached_subterms
 from tlaverify.kernel.meter import METER, SECOND
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.shapes import is_declared
 from tlaverify.kernel.term import (
     Apply,
-    Binder,
-    Bound,
     Level,
     Num,
     Str,
@@ -64,14 +67,26 @@ class _NoType(Exception):
     """The module has no name for some of the values."""
 
 
+class SampledTypes(NamedTuple):
+    """``is_whole``: whether all states of the instances were listed."""
+
+    types: Mapping[Symbol, Term]
+    is_whole: bool = False
+
+
 def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None = None) -> Typing | None:
+    """The sampled types as a type invariant; None if no variable has one."""
+    types = sample_types(system, declared).types
+    return make_typing(types) if types else None
+
+
+def sample_types(system: TransitionSystem, declared: Mapping[Symbol, Term] | None = None) -> SampledTypes:
     """For each variable, a set that contains all its values in small instances.
 
     declared  types from the module. A declared type, or else the set of initial values, is preferred if it
               contains all sampled values.
 
-    A variable is left out if its values do not fit a common type.  None if there is none that does, or if no
-    instance can be listed.
+    A variable is left out if its values do not fit a common type, or if no instance can be listed.
     """
     instances: list[Instance] = []
     states: list[tuple[int, tuple[Value, ...]]] = []
@@ -87,7 +102,7 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
         states += [(len(instances), state) for state in found.states]
         instances.append(instance)
     if not instances:
-        return None
+        return SampledTypes({})
     sets = ConstantSets(system, instances, whole)
     types: dict[Symbol, Term] = {}
     starting = extract_typing(system, system.init, "")
@@ -102,7 +117,7 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
         if is_builtin(term, "Nat") and not any(state[place] == 0 for _, state in states):
             term = INDICES  # sequences have no element 0
         types[variable] = term
-    return make_typing(types) if types else None
+    return SampledTypes(types, whole)
 
 
 def _is_late(end: float, _: object) -> bool:
@@ -321,19 +336,12 @@ def _type_functions(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
         return [builtin("[->]", domain, _type_values(values, sets))]
     if any(set(t) != set(range(1, len(t) + 1)) for _, t in tables):
         keys = _type_values(((i, k) for i, t in tables for k in t), sets)
-        return [_make_partial_functions(keys, _type_values(values, sets))]
+        return [write_partial_functions(builtin("SUBSET", keys), _type_values(values, sets))]
     lengths = {len(t) for _, t in tables}
     if len(lengths) == 1 and 2 <= (length := lengths.pop()) <= _KINDS:
         factors = (_type_values(((i, t[n]) for i, t in tables), sets) for n in range(1, length + 1))
         return [builtin("\\X", *factors)]
     return [builtin("Seq", _type_values(values, sets))]
-
-
-def _make_partial_functions(keys: Term, values: Term) -> Term:
-    r"""``UNION {[D -> V] : D \in SUBSET K}``, for functions whose domain differs between states."""
-    domain = fresh("D")
-    bounds = (Bound(domain, builtin("SUBSET", keys)),)
-    return builtin("UNION", bind(Binder.MAP, bounds, builtin("[->]", ref(domain), values)))
 
 
 def _type_records(tables: Sequence[tuple[int, Mapping[Value, Value]]], sets: ConstantSets) -> list[Term]:

@@ -17,6 +17,7 @@ from tlaverify.encodings.finite.numbers import compare_numbers
 from tlaverify.encodings.finite.spaces import estimate_size
 from tlaverify.encodings.finite.step import StepBuilder, SymbolicState, SymbolicStep
 from tlaverify.encodings.finite.symbolic import ALWAYS, OpaqueSequence, Symbolic, SymbolicInt, TooLarge
+from tlaverify.induction.assumptions.implied_types import read_implied_types
 from tlaverify.induction.finite.problem import FixedSystem
 from tlaverify.kernel.mentions import reached_subterms, symbols_under
 from tlaverify.kernel.rewrite import children
@@ -37,6 +38,8 @@ def make_state(system: FixedSystem, grounder: Grounder, formulas: Sequence[Term]
         for f in formulas
         for part in all_conjuncts(f, system.definitions)
     )
+    implied = read_implied_types(parts, system.definitions)
+    parts += tuple(builtin("\\in", ref(variable), type_) for variable, type_ in implied.items())
 
     def find_length(part: Term) -> int | None:
         if parts not in system.lengths:  # they cost more than the rest of the state, and serve each circuit

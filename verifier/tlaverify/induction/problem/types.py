@@ -6,12 +6,15 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.induction.problem.formulas import unfold_conjuncts
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
     Apply,
+    Binder,
+    Bound,
     Level,
     Num,
     Symbol,
@@ -85,6 +88,13 @@ class Typing(Struct, frozen=True):
 
 def make_typing(types: Mapping[Symbol, Term]) -> Typing:
     return Typing(types, conjunction([builtin("\\in", ref(v), t) for v, t in types.items()]))
+
+
+def write_partial_functions(domains: Term, values: Term) -> Term:
+    r"""``UNION {[D -> values] : D \in domains}``, for functions whose domain differs between states."""
+    domain = fresh("D")
+    functions = builtin("[->]", ref(domain), values)
+    return builtin("UNION", bind(Binder.MAP, (Bound(domain, domains),), functions))
 
 
 def widen(type_: Term, definitions: Definitions, to_int: bool, sets: bool = False) -> Term:

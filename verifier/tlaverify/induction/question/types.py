@@ -14,7 +14,13 @@ from msgspec import Struct, field
 from tlaverify.induction.assumptions.annotations import TypeAnnotations, list_strings
 from tlaverify.induction.assumptions.consistency import require_instance
 from tlaverify.induction.assumptions.shapes import find_domain, list_assigned, list_typed, read_shape
-from tlaverify.induction.assumptions.types_from_states import mentions_strings, read_typing
+from tlaverify.induction.assumptions.types_from_actions import DerivedTypes
+from tlaverify.induction.assumptions.types_from_states import (
+    SampledTypes,
+    mentions_strings,
+    read_typing,
+    sample_types,
+)
 from tlaverify.induction.problem.additions import Additions
 from tlaverify.induction.problem.dependencies import get_dependencies, list_frozen_facts
 from tlaverify.induction.problem.formulas import is_constant
@@ -120,32 +126,56 @@ class TypeCandidates(Struct, dict=True):
         if self.subject is not None:
             yield from self._read_module(self.subject, variable)
         yield from self._widen(variable, stated)
-        sampled = self._sampled.get(variable)
+        if self._is_sample_poor(variable):
+            yield from self._list_derived(variable)
+        sampled = self._sampled.types.get(variable)
         if sampled in [builtin("SUBSET", builtin(name)) for name in ("Nat", "Int")]:
             # A set of numbers often holds the parameters of actions, such as ballots, and indexes functions.
             for domain in (bound.domain for action in self.system.actions for bound in action.parameters):
                 if domain and is_constant(domain, self.system.own):
                     yield _state_type(variable, builtin("SUBSET", domain))
-        yield self.state_sampled(variable)
+        yield self._state_sampled(variable)
         yield from self._widen(variable, sampled)
         for to_int in (False, True):
             wider = sampled and widen(sampled, self.system.definitions, to_int, sets=True)
             yield _state_type(variable, wider and self._add_values(wider, to_int))
+        yield from self._list_derived(variable)
 
     def _widen(self, variable: Symbol, type_: Term | None) -> Iterator[Term | None]:
         for to_int in (False, True):
             yield _state_type(variable, type_ and widen(type_, self.system.definitions, to_int))
 
-    def state_sampled(self, variable: Symbol) -> Term | None:
-        """The type that the reachable states suggest."""
-        return _state_type(variable, self._sampled.get(variable))
+    def state_likely(self, variable: Symbol) -> Term | None:
+        """The type that the reachable states probably have, although it may need lemmas."""
+        derived = self._list_derived(variable) if self._is_sample_poor(variable) else []
+        return derived[0] if derived else self._state_sampled(variable)
+
+    def _state_sampled(self, variable: Symbol) -> Term | None:
+        return _state_type(variable, self._sampled.types.get(variable))
 
     @cached_property
-    def _sampled(self) -> Mapping[Symbol, Term]:
+    def _sampled(self) -> SampledTypes:
         with suppress(DiagnosticError):
-            if self.seen is None and (typing := read_typing(self.system)):
-                return typing.types
-        return self.seen or {}
+            if self.seen is None:
+                return sample_types(self.system)
+        return SampledTypes(self.seen or {})
+
+    def _is_sample_poor(self, variable: Symbol) -> bool:
+        """Whether the exploration has ended before it met all kinds of values that the actions assign."""
+        if self.seen is not None:
+            return False
+        sampled = self._sampled.types.get(variable)
+        return sampled is None or not (self._sampled.is_whole or self._derived.is_complete(variable, sampled))
+
+    def _list_derived(self, variable: Symbol) -> list[Term]:
+        """A caller with its own states tests each guess on them, and learns the rest as lemmas."""
+        types = self._derived.list_types(variable) if self.seen is None else []
+        return [builtin("\\in", ref(variable), type_) for type_ in types]
+
+    @cached_property
+    def _derived(self) -> DerivedTypes:
+        typed = conjunction([*list_typed(self.system, self.stated).values()])
+        return DerivedTypes(self.system, build_typing(self.system, typed).types)
 
     def _add_values(self, term: Term, to_int: bool) -> Term:
         """Add the numbers and strings that the explored states may have missed."""
@@ -167,7 +197,7 @@ class TypeCandidates(Struct, dict=True):
         annotated = self._read_annotation(subject, variable)
         # No circuit is exact for infinite subsets, unless the user has bounded them.
         if annotated and _has_infinite_subsets(annotated) and variable not in subject.bounds:
-            yield self.state_sampled(variable)
+            yield self.state_likely(variable)
         yield _state_type(variable, annotated)
 
     @cached_property

@@ -67,12 +67,12 @@ class MissingTypes(Struct, dict=True):
 
     @cached_property
     def _facts(self) -> list[TypeFact]:
-        def keep_sampled(variable: Symbol) -> Iterator[TypeFact]:
-            if formula := self._candidates.state_sampled(variable):
+        def keep_likely(variable: Symbol) -> Iterator[TypeFact]:
+            if formula := self._candidates.state_likely(variable):
                 yield TypeFact(variable, formula)
 
         untyped = list_untyped(self.decider.system, self.candidate)
-        choice = TypeChoice([fact for v in untyped for fact in self._candidates.begin(v, keep_sampled(v))])
+        choice = TypeChoice([fact for v in untyped for fact in self._candidates.begin(v, keep_likely(v))])
         while refuted := self._find_refuted(choice.facts):
             choice.replace_false(refuted)
         return choice.facts

@@ -8,7 +8,7 @@ A constant that an ASSUME makes a part of another set is no sort.
 The domain of a function, a null value and the tags of variant records belong to the shape.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
 from itertools import combinations
 
@@ -78,7 +78,7 @@ class _Widener(Struct, dict=True):
         cases = [*self._list_cases(type_, sort)]
         if not cases:
             return self._write_sort(sort, ())
-        tag = _find_tag(cases, sort)
+        tag = _find_tag(cases, sort, lambda own: {*map(Str, own.labels), *self._list_labels(own)})
         is_optional = len(cases) > 1 and len(sort.labels) <= 1
         wider = (part for case in cases for part in self._widen_case(case, sort, tag, is_optional))
         return unite(dict.fromkeys(wider)) or type_
@@ -233,17 +233,17 @@ def _list_fields(records: Apply) -> list[tuple[Term, Term]]:
     return [*zip(records.args[::2], records.args[1::2], strict=True)]
 
 
-def _find_tag(cases: Sequence[Term], sort: Sort) -> Term | None:
-    """The field whose strings tell which other fields a record has.
+def _find_tag(cases: Sequence[Term], sort: Sort, list_labels: Callable[[Sort], set[Term]]) -> Term | None:
+    """The field whose strings or constants tell which other fields a record has.
 
-    It must list all strings that the specification uses there.  Otherwise it would say that some never occur.
+    It must list all labels that the specification uses there.  Otherwise it would say that some never occur.
     """
     forms = [dict(_list_fields(case)) for case in cases if is_builtin(case, "RECSET")]
     if len({frozenset(form) for form in forms}) < 2:
         return None
     for name in forms[0]:
         listed = [{*own.args} for form in forms if is_builtin(own := form.get(name), "{}")]
-        is_complete = {*map(Str, _get_field(sort, name).labels)} == set[Term]().union(*listed)
+        is_complete = list_labels(_get_field(sort, name)) == set[Term]().union(*listed)
         if (
             len(listed) == len(forms)
             and is_complete
