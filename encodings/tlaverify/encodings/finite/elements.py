@@ -35,6 +35,11 @@ _MAX_LISTED: Final = 64
 """An element of a larger set is built from its parts, or is an integer of the SMT solver."""
 
 
+def describe_entries(count: int) -> str:
+    """The cut for ``Limits.entries``."""
+    return f"at most {count} entries of each kind in a bag or a partial function"
+
+
 def pick_element(grounder: Grounder, members: Symbolic, most: int | None = None) -> Symbolic:
     """An unknown element.  Raises TooLarge.
 
@@ -166,7 +171,7 @@ def _pick_partial_function(grounder: Grounder, space: Space, most: int | None) -
     if estimate_size(grounder, keys) <= _MAX_LISTED:
         return _pick_function(grounder, Space("[->]", (_pick_inner(grounder, domains), codomain)), None)
     count = grounder.limits.entries
-    count = grounder.cut_size(count, f"at most {count} entries of each kind in a bag or a partial function")
+    count = grounder.cut_size(count, describe_entries(count))
     return _pick_entries(grounder, _pick_few(grounder, keys, count), codomain)
 
 

@@ -13,6 +13,7 @@ from typing import Final, NamedTuple
 from msgspec import Struct, field
 
 from tlaverify.encodings.finite.circuit import TRUE, Assignment, Lit
+from tlaverify.encodings.finite.elements import describe_entries
 from tlaverify.encodings.finite.ground import GENERATED, Limits, Precision
 from tlaverify.encodings.finite.step import SymbolicStep
 from tlaverify.encodings.finite.symbolic import Ternary, negate, or_undefined
@@ -37,6 +38,8 @@ from tlaverify.solvers.minimal import bisect
 
 _LIMITS: Final = (Limits(length=3), Limits(length=2, listed=64, elements=3))
 """If the first circuit is too large, the second has only a few elements in each set of messages."""
+_MORE_ENTRIES: Final = 4
+"""A bag first has few entries of each kind.  If that shows nothing, it has room for two majorities."""
 _MAX_BRIEF_FAILURES: Final = 5
 _OTHER_CHOICE: Final = "it needs another choice or witness"
 _SMALL: Final = Limits(length=2, elements=4, numbers=range(-1, 3))
@@ -160,6 +163,21 @@ def _decide_cell(
     name: str,
     all_limits: Sequence[Limits],
 ) -> FiniteAnswer:
+    """With more entries in each bag if a few show nothing.  If that is too hard, the first answer stays."""
+    answer, limits = _decide_within(encode, column, name, all_limits)
+    if answer.result is FiniteResult.BOUNDED and describe_entries(limits.entries) in answer.bounds:
+        larger, _ = _decide_within(encode, column, name, [replace(limits, entries=_MORE_ENTRIES)])
+        return answer if larger.result is FiniteResult.UNKNOWN else larger
+    return answer
+
+
+def _decide_within(
+    encode: Callable[[Precision, Limits, bool], _Encoding],
+    column: ColumnTask,
+    name: str,
+    all_limits: Sequence[Limits],
+) -> tuple[FiniteAnswer, Limits]:
+    """The answer for the first limits whose circuit is not too large, and these limits."""
     reasons = []
     for limits in all_limits:
         doubt = unsupported = ""
@@ -170,11 +188,11 @@ def _decide_cell(
                 doubt, unsupported = doubt or encoding.doubt, describe_unsupported(encoding.grounder)
             elif answer.result is not FiniteResult.UNKNOWN:
                 gap = encoding.find_gap(column, name, doubt) if doubt and answer.step is None else ""
-                return (
-                    FiniteAnswer(FiniteResult.UNKNOWN, reason=gap) if gap else replace(answer, reason=doubt)
-                )
+                if gap:
+                    return FiniteAnswer(FiniteResult.UNKNOWN, reason=gap), limits
+                return replace(answer, reason=doubt), limits
             elif not encoding.overflow:
-                return answer
+                return answer, limits
             else:
                 reasons.append(answer.reason)
                 if not encoding.grounder.choices:  # else free choices may be what is too large
@@ -184,7 +202,7 @@ def _decide_cell(
                 unsupported or f"the evaluator cannot confirm the solver's counterexample: {doubt}"
             )
             break
-    return FiniteAnswer(FiniteResult.UNKNOWN, reason=reasons[0])
+    return FiniteAnswer(FiniteResult.UNKNOWN, reason=reasons[0]), limits
 
 
 class _Encoding:

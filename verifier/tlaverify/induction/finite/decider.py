@@ -22,7 +22,7 @@ from tlaverify.induction.graph.cells import INIT, CellKey, deduplicate
 from tlaverify.kernel.mentions import symbols_under
 from tlaverify.kernel.meter import METER, Operation, charge
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import Symbol, Term, builtin, conjunction, is_builtin
 from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
@@ -31,6 +31,8 @@ from tlaverify.solvers.schedule.run import run_calls
 
 INTERNAL_ERROR: Final = "internal error"
 """The beginning of the reason if the encoder has raised an exception."""
+_GUESSED: Final = "guessed types"
+"""The name of a premise.  No row has a space in its name."""
 _CELLS_PER_TASK: Final = 24
 _CELLS_PER_BRIEF_TASK: Final = 64
 _MAX_TASKS: Final = 6
@@ -57,6 +59,8 @@ class CellDecider(Struct, frozen=True, dict=True):
     only_model  whether the question is about the model.  If not, the module as written must confirm each
                 counterexample, too.
     generated   for each variable that the user draws with ``Gen(n)``, the n.
+    guessed     formulas that limit some variables, which the invariant leaves without a usable type.  They
+                are further premises, so a counterexample is real, but no cell *holds*.
     """
 
     system: TransitionSystem
@@ -64,6 +68,7 @@ class CellDecider(Struct, frozen=True, dict=True):
     prover: Prover
     only_model: bool = False
     generated: Mapping[Symbol, Term] = field(default_factory=dict)
+    guessed: Mapping[Symbol, Term] = field(default_factory=dict)
 
     @property
     def is_decisive(self) -> bool:
@@ -94,6 +99,8 @@ class CellDecider(Struct, frozen=True, dict=True):
         share     of the memory and the budget of a brief task.
         cuts_numbers, optional, primed, withheld  as in ``CellsTask``.
         """
+        if self.guessed:
+            invariant = {**invariant, _GUESSED: conjunction([*self.guessed.values()])}
         systems = self.fix_systems({**invariant, **(primed or {})}) if keys else []
         if is_brief:
             systems = [_make_brief(system, share) for system in systems]
@@ -118,7 +125,7 @@ class CellDecider(Struct, frozen=True, dict=True):
 
         def record(index: int, key: CellKey, answer: FiniteAnswer) -> None:
             if index not in found[key]:
-                found[key][index] = self._confirm(tasks[index], key, answer)
+                found[key][index] = self._confirm(tasks[index], key, self._name_guesses(answer))
                 if len(found[key]) == len(systems):
                     decisions[key] = _combine([*found[key].values()])
                     on_decision(key, decisions[key])
@@ -138,6 +145,13 @@ class CellDecider(Struct, frozen=True, dict=True):
         run_calls([WorkerCall(_decide_in_groups, task) for task in tasks], self.prover.pool, receive)
         charge(Operation.SOLVER_MICROSECOND, sum(work.values()) // Operation.SOLVER_MICROSECOND)
         return decisions
+
+    def _name_guesses(self, answer: FiniteAnswer) -> FiniteAnswer:
+        if not self.guessed or answer.result not in (FiniteResult.HOLDS, FiniteResult.BOUNDED):
+            return answer
+        bounds = (*answer.bounds, "the variables without a type have values of their usual form")
+        premises = tuple(name for name in answer.premises if name != _GUESSED)
+        return replace(answer, result=FiniteResult.BOUNDED, bounds=bounds, premises=premises, holds=None)
 
     def replay(self, invariant: Mapping[str, Term], key: CellKey, step: ConfirmedStep) -> CellDecision | None:
         """The decision if a step of an earlier run is still a counterexample to the cell."""

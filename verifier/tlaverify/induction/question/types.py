@@ -127,7 +127,7 @@ class TypeCandidates(Struct, dict=True):
             yield from self._read_module(self.subject, variable)
         yield from self._widen(variable, stated)
         if self._is_sample_poor(variable):
-            yield from self._list_derived(variable)
+            yield from self.list_derived(variable)
         sampled = self._sampled.types.get(variable)
         if sampled in [builtin("SUBSET", builtin(name)) for name in ("Nat", "Int")]:
             # A set of numbers often holds the parameters of actions, such as ballots, and indexes functions.
@@ -139,7 +139,7 @@ class TypeCandidates(Struct, dict=True):
         for to_int in (False, True):
             wider = sampled and widen(sampled, self.system.definitions, to_int, sets=True)
             yield _state_type(variable, wider and self._add_values(wider, to_int))
-        yield from self._list_derived(variable)
+        yield from self.list_derived(variable)
 
     def _widen(self, variable: Symbol, type_: Term | None) -> Iterator[Term | None]:
         for to_int in (False, True):
@@ -147,7 +147,7 @@ class TypeCandidates(Struct, dict=True):
 
     def state_likely(self, variable: Symbol) -> Term | None:
         """The type that the reachable states probably have, although it may need lemmas."""
-        derived = self._list_derived(variable) if self._is_sample_poor(variable) else []
+        derived = self.list_derived(variable) if self._is_sample_poor(variable) else []
         return derived[0] if derived else self._state_sampled(variable)
 
     def _state_sampled(self, variable: Symbol) -> Term | None:
@@ -167,8 +167,8 @@ class TypeCandidates(Struct, dict=True):
         sampled = self._sampled.types.get(variable)
         return sampled is None or not (self._sampled.is_whole or self._derived.is_complete(variable, sampled))
 
-    def _list_derived(self, variable: Symbol) -> list[Term]:
-        """A caller with its own states tests each guess on them, and learns the rest as lemmas."""
+    def list_derived(self, variable: Symbol) -> list[Term]:
+        """The types that Init and the actions give.  A caller with its own states learns them as lemmas."""
         types = self._derived.list_types(variable) if self.seen is None else []
         return [builtin("\\in", ref(variable), type_) for type_ in types]
 

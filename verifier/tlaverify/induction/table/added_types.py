@@ -6,11 +6,12 @@ But they work as lemmas, so an answer rests only on their shapes, such as ``n \\
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from itertools import chain
+from itertools import chain, islice
 
-from msgspec import Struct
+from msgspec import Struct, field
 
 from tlaverify.induction.assumptions.annotations import list_strings
+from tlaverify.induction.assumptions.guessed_ranges import loosen
 from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.finite.decider import CellDecider
 from tlaverify.induction.graph.cells import WHOLE, CellKey
@@ -20,9 +21,10 @@ from tlaverify.induction.problem.types import read_stated_type
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.types import TypeCandidates, TypeChoice, TypeFact
 from tlaverify.induction.table.whole_sorts import widen_to_sorts
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.rewrite import map_children
-from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, is_builtin, ref
+from tlaverify.kernel.structs import replace
+from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import atoms_of
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.verification_conditions import implication
@@ -37,42 +39,96 @@ def list_untyped(system: TransitionSystem, candidate: Term) -> list[Symbol]:
 
 
 class MissingTypes(Struct, dict=True):
-    """The types are found when they are first read, which may raise KeyboardInterrupt."""
+    """The types are found when they are first read, which may raise KeyboardInterrupt.
+
+    may_defer  whether the row may lack the types that are hard to prove.  A circuit then gets ``guessed``.
+    """
 
     context: QuestionContext
     decider: CellDecider
     candidate: Term
+    may_defer: bool = False
+    _facts_by_deferred: dict[frozenset[Symbol], list[TypeFact]] = field(default_factory=dict)
+    _shapes_by_facts: dict[tuple[TypeFact, ...], list[Term]] = field(default_factory=dict)
 
     @property
     def narrow(self) -> list[Term]:
-        """For each variable, the first guess that no step leaves.
+        """For each variable that is not deferred, the first guess that no step leaves.
 
         If a step leaves all guesses, the one that the reachable states suggest is kept: a lemma is missing.
         """
         return [fact.formula for fact in self._facts]
 
-    @cached_property
+    @property
     def shapes(self) -> list[Term]:
         """The types on which an answer may rest.  A narrow one stays if it follows from the candidate."""
-        shapes = {fact: self._find_shape(fact) for fact in self._facts}
-        known = conjunction([self.candidate, *filter(None, shapes.values())])
-        for fact, shape in shapes.items():
-            if shape != fact.formula and self._follows(known, fact.formula):
-                shapes[fact] = fact.formula
-        return [*filter(None, shapes.values())]
+        facts = tuple(self._facts)
+        if facts not in self._shapes_by_facts:
+            shapes = {fact: self._find_shape(fact) for fact in facts}
+            known = conjunction([self.candidate, *filter(None, shapes.values())])
+            for fact, shape in shapes.items():
+                if shape != fact.formula and self._follows(known, fact.formula):
+                    shapes[fact] = fact.formula
+            self._shapes_by_facts[facts] = [*filter(None, shapes.values())]
+        return self._shapes_by_facts[facts]
+
+    @property
+    def guessed(self) -> dict[Symbol, Term]:
+        """The likely types of the deferred variables."""
+        return self._deferrable if self.may_defer else {}
+
+    @property
+    def loose(self) -> dict[Symbol, Term]:
+        """The same with further values.  If only these give a counterexample, the cell needs the types."""
+        loose = dict(self.guessed)
+        for variable, formula in self.guessed.items():
+            if stated := read_stated_type(formula):
+                loose[variable] = builtin("\\in", stated[0], loosen(stated[1], self.decider.system.own))
+        return loose
+
+    @cached_property
+    def _deferrable(self) -> dict[Symbol, Term]:
+        """The type of a bag of messages takes long to prove, and needs those of all that they carry.
+
+        So with a bag, the row begins with the plain types of the variables that the candidate reads.
+        """
+        if not self.lacks_bag:
+            return {}
+        likely = {v: f for v in self._untyped for f in islice(self._candidates.list_formulas(v), 1)}
+        read = self.decider.system.find_variables(self.candidate)
+        return {v: f for v, f in likely.items() if v not in read or self._uses(f, "UNION", "RECSET", "Seq")}
+
+    @cached_property
+    def lacks_bag(self) -> bool:
+        """Whether a variable without a type has a partial function with records.  No state is explored."""
+        types = (formula for v in self._untyped for formula in self._candidates.list_derived(v)[:1])
+        return any(self._uses(formula, "UNION") and self._uses(formula, "RECSET") for formula in types)
+
+    def _uses(self, formula: Term, *operators: str) -> bool:
+        parts = reached_subterms([formula], self.decider.system.own)
+        return any(is_builtin_of(part, operators) for part in parts)
+
+    @cached_property
+    def _untyped(self) -> list[Symbol]:
+        return list_untyped(self.decider.system, self.candidate)
 
     @cached_property
     def _candidates(self) -> TypeCandidates:
         return TypeCandidates(self.decider.system, self.candidate, subject=self.context.subject)
 
-    @cached_property
+    @property
     def _facts(self) -> list[TypeFact]:
+        deferred = frozenset(self.guessed)
+        if deferred not in self._facts_by_deferred:
+            self._facts_by_deferred[deferred] = self._choose([v for v in self._untyped if v not in deferred])
+        return self._facts_by_deferred[deferred]
+
+    def _choose(self, variables: Sequence[Symbol]) -> list[TypeFact]:
         def keep_likely(variable: Symbol) -> Iterator[TypeFact]:
             if formula := self._candidates.state_likely(variable):
                 yield TypeFact(variable, formula)
 
-        untyped = list_untyped(self.decider.system, self.candidate)
-        choice = TypeChoice([fact for v in untyped for fact in self._candidates.begin(v, keep_likely(v))])
+        choice = TypeChoice([fact for v in variables for fact in self._candidates.begin(v, keep_likely(v))])
         while refuted := self._find_refuted(choice.facts):
             choice.replace_false(refuted)
         return choice.facts
@@ -81,7 +137,7 @@ class MissingTypes(Struct, dict=True):
         invariant = {WHOLE: self.candidate, **{fact.variable.name: fact.formula for fact in facts}}
         columns = range(len(self.decider.system.actions) + 1)
         keys = [CellKey(fact.variable.name, column) for fact in facts if fact.if_false for column in columns]
-        found = self.decider.decide(
+        found = replace(self.decider, guessed=self.guessed).decide(
             invariant, keys, lambda *_: self.context.status("checking types"), is_brief=True
         )
         return {invariant[key.conjunct] for key, decision in found.items() if decision.meaning is not None}

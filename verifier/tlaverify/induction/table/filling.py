@@ -45,6 +45,10 @@ _FORMULA_WIDTH: Final = 88
 _NO_TYPES: Final = Typing({}, builtin("TRUE"))
 _TYPES_PRICE_PER_CELL: Final = 0.03
 """Guessing types takes about these nominal seconds for each cell, as each column's circuit tests them."""
+_DEFERRED_PRICE: Final = 1.0
+"""The same for a whole table if most types are deferred, and so are not tested."""
+_QUICK_BUDGET: Final = 1.0
+"""It pays for the brief circuits, and for no tactic that takes seconds."""
 
 
 class CandidateCells(Struct, frozen=True):
@@ -105,6 +109,7 @@ class Filling(Struct, dict=True, kw_only=True):
     listener: FillingListener = field(default_factory=FillingListener)
     _cells: CandidateCells | None = None
     _loop: CellLoop | None = None
+    _may_complete: bool = True
     _inherited: list[CellKey] = field(default_factory=list)
 
     @property
@@ -119,7 +124,9 @@ class Filling(Struct, dict=True, kw_only=True):
 
     @cached_property
     def types(self) -> MissingTypes:
-        return MissingTypes(self.context, self.decider, conjunction([formula for _, formula in self.given]))
+        candidate = conjunction([formula for _, formula in self.given])
+        may_defer = not (self.decider.is_decisive or self.needs_proofs)
+        return MissingTypes(self.context, self.decider, candidate, may_defer)
 
     def begin(self) -> None:
         """A proof may do without the missing types, but a circuit cannot.  Raises KeyboardInterrupt."""
@@ -129,12 +136,24 @@ class Filling(Struct, dict=True, kw_only=True):
         needs_row = self.decider.is_decisive or options.wants_proof or options.only or self.file.pieces
         lacks_types = not needs_row and list_untyped(system, self.types.candidate)
         self._open_cells(self.types.narrow if needs_row else ())
+        if needs_row:
+            self._guess_deferred()
         table = self.cells.table
-        self._loop = CellLoop(table, _TYPES_PRICE_PER_CELL * len(table.keys) if lacks_types else 0.0)
+        price = _TYPES_PRICE_PER_CELL * len(table.keys) if lacks_types else 0.0
+        if price > _DEFERRED_PRICE and self.types.may_defer and self.types.lacks_bag:
+            price = _DEFERRED_PRICE
+        self._loop = CellLoop(table, price)
 
     def change_types(self, added: Sequence[Term]) -> None:
         """Go on with these added types."""
         self._open_cells(added)
+        self._guess_deferred()
+        self._enter_cells()
+
+    def _guess_deferred(self) -> None:
+        self.cells.fixed.decider = replace(self.decider, guessed=self.types.guessed)
+
+    def _enter_cells(self) -> None:
         self.loop.add_rows(self.cells.table)
         self._inherited = [key for key in self.cells.table.graph.plans if key.conjunct == WHOLE]
 
@@ -149,10 +168,67 @@ class Filling(Struct, dict=True, kw_only=True):
     def _run(self, work: Callable[[], object]) -> None:
         self.cells.theorems.require_no_assumption()
         with suppress(_FirstFailure):
-            work()
-            if self.loop.awaits_types:
-                self.change_types(self.types.narrow)
+            if not self.cells.fixed.decider.guessed:
                 work()
+            if self.loop.awaits_types:
+                self._add_types()
+                if not self.types.guessed:
+                    work()
+            if self.cells.fixed.decider.guessed:
+                self._work_with_deferred_types(work)
+
+    def _add_types(self) -> None:
+        if self.types.narrow or not self.types.guessed:
+            self.change_types(self.types.narrow)
+        else:  # the rows stay, so nothing needs another attempt
+            self._guess_deferred()
+            self.loop.types_price = 0.0
+            self.loop.awaits_types = False
+
+    def _work_with_deferred_types(self, work: Callable[[], object]) -> None:
+        """Add the other types as soon as a cell shows that it needs them, and else as a last resort."""
+        if self._may_complete:
+            self.loop.decide(_QUICK_BUDGET)
+            self._complete_types_if_needed()
+        work()
+        if self._may_complete and self.cells.table.list_open() and not self.cells.table.refuted:
+            self._complete_types()
+            work()
+        self._may_complete = False
+
+    def _complete_types(self) -> None:
+        self._may_complete = False
+        self.types.may_defer = False
+        self.change_types(self.types.narrow)
+
+    def _complete_types_if_needed(self) -> None:
+        """If the types that a cell needs have no quick proof, the user gets the step that they exclude."""
+        before = self.cells
+        if before.table.refuted:
+            return
+        keys = before.table.list_open()
+        own = [key for key in keys if key.conjunct != before.candidate.added]
+        steps = before.fixed.find_steps(own, self.types.loose)
+        if not steps and own == keys:
+            return
+        self._complete_types()
+        if steps and not self._proves_types_quickly():
+            self.types.may_defer = True
+            self._cells = before
+            self.listener.on_rows(before)
+            self._enter_cells()
+            before.fixed.accept(steps)
+
+    def _proves_types_quickly(self) -> bool:
+        """Also true if one of the user's rows has a counterexample, which makes the proof needless."""
+        table = self.cells.table
+        added = self.cells.candidate.added
+        first = self.loop.find_open_cell(_QUICK_BUDGET)
+        if first is not None and first.conjunct != added:
+            self.loop.decide(_QUICK_BUDGET)
+        if any(key.conjunct != added for key in table.refuted):
+            return True
+        return not table.refuted and all(key.conjunct != added for key in table.list_open())
 
     def prepare_proof(self) -> None:
         """Join the easy cells of each column, and drop what the lemmas of the hard ones do not need."""

@@ -7,6 +7,7 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.assumptions.guessed_ranges import pin_unread
 from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.finite.cells import ConfirmedStep, FiniteAnswer, FiniteResult
 from tlaverify.induction.finite.constants import FixedConstants, choose_constants, list_threshold_instances
@@ -19,7 +20,7 @@ from tlaverify.induction.table.counterexamples import CounterexampleSearch, Scop
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Bind, Term
+from tlaverify.kernel.term import Bind, Symbol, Term
 from tlaverify.models.systems.system import TransitionSystem
 
 _TINY_SHARE: Final = 0.04
@@ -76,6 +77,28 @@ class FixedCells(Struct, dict=True):
             decide()
         else:
             decide(is_brief=True, share=share, cuts_numbers=True, optional=self.by_cost)
+
+    def refute_by_slices(self, keys: Sequence[CellKey]) -> None:
+        """For the cells without an answer: a variable that they do not read may be what is too large."""
+        system = self.decider.system
+        actions = dict(enumerate(system.actions, 1))
+        for key in keys:
+            if key.column not in actions or self.is_unrefuted(key):
+                continue
+            if pinned := pin_unread(system, self.invariant[key.conjunct], actions[key.column].closed):
+                self.accept(self.find_steps([key], {**self.decider.guessed, **pinned}))
+
+    def find_steps(
+        self, keys: Sequence[CellKey], ranges: Mapping[Symbol, Term]
+    ) -> dict[CellKey, CellDecision]:
+        """The counterexamples that a brief search finds with other guessed ranges.  They are not recorded."""
+        decider = replace(self.decider, guessed=ranges)
+        found = decider.decide(self.invariant, keys, is_brief=True, cuts_numbers=True)
+        return {key: decision for key, decision in found.items() if decision.meaning is not None}
+
+    def accept(self, decisions: Mapping[CellKey, CellDecision]) -> None:
+        for key, decision in decisions.items():
+            self._record(key, decision)
 
     def decide_patiently(self, keys: Sequence[CellKey]) -> None:
         self.decider.decide(self.invariant, keys, self._record, cuts_numbers=True)

@@ -32,6 +32,7 @@ def decide_tiny(table: OpenTable, fixed: FixedCells, keys: Sequence[CellKey]) ->
 
 def decide_briefly(table: OpenTable, fixed: FixedCells, keys: Sequence[CellKey]) -> None:
     _decide(table, fixed, fixed.decide_briefly, keys)
+    fixed.refute_by_slices(list(filter(table.is_open, keys)))
     _skip_answered(table, fixed)
 
 
