@@ -91,6 +91,7 @@ FOR_HOLDS = (
     "solvers/incremental",
     "induction/finite/*",
     "induction/assumptions/free_choices",
+    "induction/assumptions/implied_types",
     *(
         f"induction/table/{name}"
         for name in ("certificate", "columns", "conjuncts", "fixed_cells", "run", "start", "summary")

@@ -129,7 +129,9 @@ def _pick_few(grounder: Grounder, base: Symbolic, most: int) -> ListedSet:
     grounder.combine.is_sparse = True
     # With its own unknowns, each kind of message is seen only by the formulas that are about it.
     guards = {kind: _new_prefix(grounder, most) for kind in _list_united(grounder, base)}
-    return ListedSet([(_pick_inner(grounder, kind), guard) for kind, own in guards.items() for guard in own])
+    few = [(_pick_inner(grounder, kind), guard) for kind, own in guards.items() for guard in own]
+    grounder.sparse_elements += few
+    return ListedSet(few)
 
 
 def _list_united(grounder: Grounder, members: Symbolic) -> list[Symbolic]:

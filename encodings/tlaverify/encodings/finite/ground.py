@@ -21,7 +21,14 @@ from tlaverify.encodings.finite.environment import (
 )
 from tlaverify.encodings.finite.formulas import RULES
 from tlaverify.encodings.finite.quantifiers import Witnessed, ground_quantifier
-from tlaverify.encodings.finite.recursive import SEQUENCE_FOLDS, SET_FOLDS, call_recursive, ground_fold
+from tlaverify.encodings.finite.recursive import (
+    BAG_SUM,
+    SEQUENCE_FOLDS,
+    SET_FOLDS,
+    add_values,
+    call_recursive,
+    ground_fold,
+)
 from tlaverify.encodings.finite.relations import Relations
 from tlaverify.encodings.finite.spaces import estimate_size, list_elements
 from tlaverify.encodings.finite.symbolic import (
@@ -31,6 +38,7 @@ from tlaverify.encodings.finite.symbolic import (
     Cases,
     Choice,
     Elements,
+    ListedFunction,
     ListedSet,
     OpaqueSequence,
     Space,
@@ -151,6 +159,7 @@ class Grounder:
         self.cuts: Final[dict[str, None]] = {}
         self.unsupported: Final[dict[Term, None]] = {}
         self.memberships: list[Lit] = []
+        self.sparse_elements: Elements = []  # the unknown elements of the subsets of large sets
         self.witnesses: list[Symbolic] = []
         self.witnessed: list[Witnessed] = []
         self.choices: Final[dict[Hashable, tuple[ListedSet, Symbolic | None]]] = {}
@@ -278,6 +287,10 @@ class Grounder:
             if measure is None and isinstance(members, Space):
                 self.give_up(term)
             return measure
+        if (op.scope, op.name) == BAG_SUM and self.combine.has_entries:
+            bag = self.value(term.args[0], env, frame)
+            if isinstance(bag, ListedFunction):
+                return add_values(self, bag)
         if (operator := self._find_operator(op, env)) is not None:
             self.spend(1)
             is_fold = (op.scope, op.name) in _COMPUTED
@@ -375,6 +388,8 @@ class Grounder:
         if isinstance(term, Let):
             return term.body, self._bind_let(term, env)
         if not isinstance(term, Apply) or (term.op.scope, term.op.name) in _COMPUTED:
+            return None
+        if (term.op.scope, term.op.name) == BAG_SUM and self.combine.has_entries:
             return None
         if (operator := self._find_operator(term.op, env)) is None:
             thunk = env.get(term.op)

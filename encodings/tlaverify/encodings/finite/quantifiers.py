@@ -218,5 +218,6 @@ def _list_present(grounder: Grounder, domain: Symbolic, model: Assignment) -> li
         present = [v for v in _list_present(grounder, base, model) if isinstance(v, Value)][:_MAX_BASE_SIZE]
         return [frozenset(own) for size in range(len(present) + 1) for own in combinations(present, size)]
     if _is_large(grounder, domain):
-        return list(map(SymbolicInt, grounder.circuit.integer_inputs))
+        elements = (element for element, guard in grounder.sparse_elements if model.holds(guard))
+        return [*map(SymbolicInt, grounder.circuit.integer_inputs), *elements]
     return [element for element, guard in grounder.list_elements(domain)[0] if model.holds(guard)]

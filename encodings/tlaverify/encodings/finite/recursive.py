@@ -5,12 +5,14 @@ from typing import Final, NamedTuple
 
 from tlaverify.encodings.finite.circuit import Lit
 from tlaverify.encodings.finite.combine import as_function
-from tlaverify.encodings.finite.construct import list_distinct
+from tlaverify.encodings.finite.construct import construct, list_distinct
+from tlaverify.encodings.finite.entries import list_domain, look_up
 from tlaverify.encodings.finite.environment import PRIME, Env, SymbolicClosure, SymbolicFrame, SymbolicThunk
 from tlaverify.encodings.finite.sequences import as_sequence
 from tlaverify.encodings.finite.symbolic import (
     Choice,
     Elements,
+    ListedFunction,
     Symbolic,
     SymbolicFunction,
     or_undefined,
@@ -93,6 +95,20 @@ SEQUENCE_FOLDS: Final = {
     ("SequencesExt", "FoldLeft"): _Fold(at=0, base=1, over=2),
     ("SequencesExt", "FoldRight"): _Fold(at=1, base=2, over=1),
 }
+
+
+BAG_SUM: Final = ("Bags", "BagCardinality")
+"""Its definition is a function on all subsets of the domain."""
+
+
+def add_values(grounder: Grounder, bag: ListedFunction) -> Symbolic | None:
+    """The sum of a function's values.  If they are numbers, the order does not matter."""
+    keys, defined = list_distinct(grounder, list_domain(bag.entries))
+    total: Symbolic = 0
+    for key, guard in keys:
+        added = grounder.combine.merge([(guard, look_up(grounder, bag.entries, key)), (-guard, 0)])
+        total = or_undefined(construct(grounder, "+", [total, or_undefined(added)]))
+    return grounder.combine.restrict(total, defined)
 
 
 def ground_fold(grounder: Grounder, term: Apply, env: Env, frame: SymbolicFrame) -> Symbolic | None:

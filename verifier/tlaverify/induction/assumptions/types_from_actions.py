@@ -120,21 +120,15 @@ class DerivedTypes:
             return {}
 
     def _find_fixpoint(self) -> Mapping[Symbol, Form]:
-        system = self._system
-        interpreter = _Interpreter(system)
-        found = [*self._list_assignments(system.init, True), *self._list_assignments(system.next, False)]
-        assignments = [one for one in found if one.variable not in self._stated]
+        """Init comes first.  Without it, an update would seem to begin a function whose domain grows."""
+        interpreter = _Interpreter(self._system)
         state = {v: get_members(interpreter.evaluate(type_, {})) for v, type_ in self._stated.items()}
-        while True:
-            interpreter.enter(state)
-            grown = dict(state)
-            for variable, values, bounds in assignments:
-                new = get_members(interpreter.evaluate(values, interpreter.bind(bounds, {})))
-                form = join([grown.get(variable, NOTHING), new])
-                grown[variable] = UNKNOWN if form.measure_depth() > _MAX_DEPTH else form
-            if grown == state:
-                return state
-            state = grown
+        for formula, is_initial in ((self._system.init, True), (self._system.next, False)):
+            found = self._list_assignments(formula, is_initial)
+            assignments = [one for one in found if one.variable not in self._stated]
+            while (grown := interpreter.assign(assignments, state)) != state:
+                state = grown
+        return state
 
     def _list_assignments(
         self, formula: Term, is_initial: bool, around: tuple[Bound, ...] = ()
@@ -179,15 +173,19 @@ class _Interpreter:
         self._calls: Final[list[Symbol]] = []
         self._left = _MAX_TERMS
 
-    def enter(self, state: Mapping[Symbol, Form]) -> None:
+    def assign(self, assignments: Sequence[_Assignment], state: Mapping[Symbol, Form]) -> dict[Symbol, Form]:
+        """The forms of the variables, together with those that the assignments compute from them."""
         self._state = state
         self._known.clear()
-
-    def bind(self, bounds: Sequence[Bound], env: _Env) -> _Env:
-        for bound in bounds:
-            form = UNKNOWN if bound.domain is None else get_members(self.evaluate(bound.domain, env))
-            env = {**env, bound.symbol: form}
-        return env
+        grown = dict(state)
+        for variable, values, bounds in assignments:
+            env: dict[Symbol, Form] = {}
+            for bound in bounds:
+                domain = UNKNOWN if bound.domain is None else self.evaluate(bound.domain, env)
+                env[bound.symbol] = get_members(domain)
+            form = join([grown.get(variable, NOTHING), get_members(self.evaluate(values, env))])
+            grown[variable] = UNKNOWN if form.measure_depth() > _MAX_DEPTH else form
+        return grown
 
     def evaluate(self, term: Term, env: _Env) -> Form:
         self._left -= 1
