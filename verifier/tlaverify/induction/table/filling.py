@@ -1,4 +1,7 @@
-"""Fill the table of a candidate invariant.  The types that it lacks become a row once a cell needs them."""
+"""Fill the table of a candidate invariant.  The types that it lacks become a row once a cell needs them.
+
+The type of a bag is *deferred*: circuits get it at once, but the row only if a proof cannot do without it.
+"""
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -135,6 +138,8 @@ class Filling(Struct, dict=True, kw_only=True):
         # A file or --only may name their row.
         needs_row = self.decider.is_decisive or options.wants_proof or options.only or self.file.pieces
         lacks_types = not needs_row and list_untyped(system, self.types.candidate)
+        if self.file.pieces and self.types.guessed and not self.types.narrow and self._file_has_types():
+            self.types.may_defer = False  # its proofs rest on them
         self._open_cells(self.types.narrow if needs_row else ())
         if needs_row:
             self._guess_deferred()
@@ -143,6 +148,12 @@ class Filling(Struct, dict=True, kw_only=True):
         if price > _DEFERRED_PRICE and self.types.may_defer and self.types.lacks_bag:
             price = _DEFERRED_PRICE
         self._loop = CellLoop(table, price)
+
+    def _file_has_types(self) -> bool:
+        row = split_candidate(
+            self.decider.system, self.given, self.decider.kept, builtin("TRUE"), self.reserved
+        )
+        return any(piece.name == row.added for piece in self.file.pieces)
 
     def change_types(self, added: Sequence[Term]) -> None:
         """Go on with these added types."""

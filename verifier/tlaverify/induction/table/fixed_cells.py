@@ -25,6 +25,10 @@ from tlaverify.models.systems.system import TransitionSystem
 
 _TINY_SHARE: Final = 0.04
 """Of a brief attempt.  That takes a few tenths of a second."""
+_MAX_HARD_SLICES: Final = 3
+"""If so many cells are too hard even without the variables that they do not read, the others will be."""
+
+type _Decisions = Mapping[CellKey, CellDecision]
 
 
 class FixedCells(Struct, dict=True):
@@ -48,6 +52,7 @@ class FixedCells(Struct, dict=True):
     answers: dict[CellKey, FiniteAnswer] = field(default_factory=dict)
     refuted: dict[CellKey, Refutation] = field(default_factory=dict)
     _is_tiny: bool = True
+    _hard_slices: int = 0
 
     @cached_property
     def by_cost(self) -> list[str]:
@@ -83,21 +88,23 @@ class FixedCells(Struct, dict=True):
         system = self.decider.system
         actions = dict(enumerate(system.actions, 1))
         for key in keys:
-            if key.column not in actions or self.is_unrefuted(key):
+            if key.column not in actions or self.is_unrefuted(key) or self._hard_slices >= _MAX_HARD_SLICES:
                 continue
             if pinned := pin_unread(system, self.invariant[key.conjunct], actions[key.column].closed):
-                self.accept(self.find_steps([key], {**self.decider.guessed, **pinned}))
+                found = self._decide_within([key], {**self.decider.guessed, **pinned})
+                self._hard_slices += not found
+                self.accept(_select_steps(found))
 
-    def find_steps(
-        self, keys: Sequence[CellKey], ranges: Mapping[Symbol, Term]
-    ) -> dict[CellKey, CellDecision]:
+    def find_steps(self, keys: Sequence[CellKey], ranges: Mapping[Symbol, Term]) -> _Decisions:
         """The counterexamples that a brief search finds with other guessed ranges.  They are not recorded."""
-        decider = replace(self.decider, guessed=ranges)
-        found = decider.decide(self.invariant, keys, is_brief=True, cuts_numbers=True)
-        return {key: decision for key, decision in found.items() if decision.meaning is not None}
+        return _select_steps(self._decide_within(keys, ranges))
 
-    def accept(self, decisions: Mapping[CellKey, CellDecision]) -> None:
-        for key, decision in decisions.items():
+    def _decide_within(self, keys: Sequence[CellKey], ranges: Mapping[Symbol, Term]) -> _Decisions:
+        decider = replace(self.decider, guessed=ranges)
+        return decider.decide(self.invariant, keys, is_brief=True, cuts_numbers=True)
+
+    def accept(self, steps: _Decisions) -> None:
+        for key, decision in steps.items():
             self._record(key, decision)
 
     def decide_patiently(self, keys: Sequence[CellKey]) -> None:
@@ -112,8 +119,7 @@ class FixedCells(Struct, dict=True):
         for instance in () if self.refuted else list_threshold_instances(self.decider.system):
             decider = replace(self.decider, constants=FixedConstants((instance,)))
             found = decider.decide(self.invariant, keys, is_brief=True, cuts_numbers=True)
-            for key in (key for key in keys if key in found and found[key].meaning is not None):
-                self._record(key, found[key])
+            self.accept(_select_steps({key: found[key] for key in keys if key in found}))
             if self.refuted or not found:
                 return
 
@@ -164,6 +170,10 @@ class FixedCells(Struct, dict=True):
         elif decision.answer.result is not FiniteResult.UNKNOWN or key not in self.answers:
             self.answers[key] = decision.answer
         self.on_answer()
+
+
+def _select_steps(decisions: _Decisions) -> _Decisions:
+    return {key: decision for key, decision in decisions.items() if decision.meaning is not None}
 
 
 def make_decider(

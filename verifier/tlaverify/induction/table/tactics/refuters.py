@@ -20,6 +20,7 @@ def decide_suspects(table: OpenTable, fixed: FixedCells, keys: Sequence[CellKey]
         return
     _decide(table, fixed, fixed.decide_briefly, keys)
     if fixed.decider.only_model:
+        fixed.refute_by_slices(list(filter(table.is_open, keys)))
         table.skipped.update(keys)
     elif len(table.keys) > _FEW_CELLS or table.builder.sizes.matter:
         _skip_answered(table, fixed)
