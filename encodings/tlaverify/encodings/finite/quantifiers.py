@@ -27,6 +27,7 @@ from tlaverify.encodings.finite.symbolic import (
     SymbolicInt,
     Ternary,
     TooLarge,
+    decode,
     negate,
     or_undefined,
     two_valued,
@@ -205,11 +206,17 @@ def list_refinements(grounder: Grounder, model: Assignment) -> list[Lit]:
 
 def _refute_witness(grounder: Grounder, quantifier: Witnessed, model: Assignment) -> Iterator[Lit]:
     columns = [_list_present(grounder, domain, model) for domain in quantifier.domains]
+    decoded = {unknown: decode(unknown, model) for column in columns for unknown in column}
+    harmless = set()  # a state has hundreds of unknown numbers, but a small model has few different ones
     for chosen in islice(product(*columns), _MAX_ROWS):
+        if (values := tuple(decoded[unknown] for unknown in chosen)) in harmless:
+            continue
         row = [(v, grounder.member(v, domain)) for v, domain in zip(chosen, quantifier.domains, strict=True)]
         instance = _ground_instance(grounder, quantifier.term, row, quantifier.env, quantifier.frame).holds
         if model.holds(instance):
             yield grounder.circuit.or_((quantifier.found, -instance))
+        else:
+            harmless.add(values)
 
 
 def _list_present(grounder: Grounder, domain: Symbolic, model: Assignment) -> list[Symbolic]:
