@@ -28,7 +28,7 @@ from tlaverify.encodings.finite.symbolic import (
 )
 from tlaverify.kernel.structs import replace
 from tlaverify.models.evaluate.show import tabulate
-from tlaverify.models.evaluate.values import LazyFunction, LazySet, Value
+from tlaverify.models.evaluate.values import NO_VALUE, LazyFunction, LazySet, Value
 lazy from tlaverify.encodings.finite.ground import Grounder
 
 MAX_COMBINATIONS: Final = 20_000
@@ -73,6 +73,13 @@ def construct(grounder: Grounder, name: str, parts: Sequence[Symbolic]) -> Symbo
         if name == "..":
             return Space(name, tuple(parts))
     return lift(grounder, parts, partial(grounder.strict, name))
+
+
+def apply_anywhere(grounder: Grounder, f: Symbolic, key: Symbolic) -> Symbolic | None:
+    """``f[key]``, with ``NO_VALUE`` outside the domain."""
+    is_outside = grounder.member(key, construct(grounder, "DOMAIN", [f])).fails
+    is_gap = grounder.circuit.or_((is_outside, grounder.equal(f, NO_VALUE).holds))
+    return grounder.combine.merge([(-is_gap, construct(grounder, "APPLY", [f, key])), (is_gap, NO_VALUE)])
 
 
 def lift(

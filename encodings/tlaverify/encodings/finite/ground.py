@@ -10,7 +10,7 @@ from tlaverify.encodings.finite.binding import ground_filter, ground_function, g
 from tlaverify.encodings.finite.choose import ground_choose, list_arms
 from tlaverify.encodings.finite.circuit import Circuit, Lit
 from tlaverify.encodings.finite.combine import MAX_ELEMENTS, Combine
-from tlaverify.encodings.finite.construct import construct, count_elements, lift, unite
+from tlaverify.encodings.finite.construct import apply_anywhere, construct, count_elements, lift, unite
 from tlaverify.encodings.finite.environment import (
     Env,
     SymbolicClosure,
@@ -154,6 +154,7 @@ class Grounder:
         self.everything: list[Value] = []
         self.strings: list[str] = []
         self.descending = False  # whether CHOOSE takes the last value instead of the first
+        self.fills_gaps = False  # as in the evaluator's Interpretation; only for a search
         self.bound_length: Callable[[], int | OpaqueSequence | None] | None = None
         self.generated: int | None = None
         self.cuts: Final[dict[str, None]] = {}
@@ -329,6 +330,8 @@ class Grounder:
             if part is None and not (name == "EXCEPT" and parts):
                 return None  # at once, or an endless F(n - 1) + F(n - 2) would branch at each level
             parts.append(or_undefined(part))
+        if name == "APPLY" and self.fills_gaps:
+            return apply_anywhere(self, *parts)
         return construct(self, name, parts)
 
     def _truth(self, value: Symbolic | None) -> Ternary:

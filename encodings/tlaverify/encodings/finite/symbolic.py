@@ -15,7 +15,7 @@ from msgspec import Struct, field
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Assignment, Lit
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.steps import StepFunction, nearest
-from tlaverify.models.evaluate.values import Model, Value, function
+from tlaverify.models.evaluate.values import NO_VALUE, Value, function
 
 
 class TooLarge(Exception):
@@ -201,6 +201,3 @@ def decode(value: Symbolic, model: Assignment) -> Value:
     if value.numbers is None:
         return function(items)
     return StepFunction(value.numbers, {k: item for k, item in items.items() if isinstance(k, int)})
-
-
-NO_VALUE: Final = Model("undefined")

@@ -99,3 +99,13 @@ def test_a_bag_without_a_type(ask: Ask, lemma: str, code: int) -> None:
     text = POST.partition("TypeOK ==")[0]
     claim = r"\A m \in DOMAIN x : m.n # y"
     assert ask(write(f"{text}Inv == ({claim}) /\\ {lemma}"))["exit"] == code
+
+
+@pytest.mark.parametrize(("guard", "false"), [("TRUE", {"Inv/Next"}), (r"n \in DOMAIN y", set())])
+def test_a_step_stores_a_value_from_outside_a_domain(ask: Ask, guard: str, false: set[str]) -> None:
+    line = write(rf"""
+Init == x = 0 /\ y = <<>>
+Next == \E n \in 0..2 : {guard} /\ x' = y[n] /\ UNCHANGED y
+Inv == x \in Nat /\ y \in Seq(Nat)
+""")
+    assert ask(line)["false"] == false

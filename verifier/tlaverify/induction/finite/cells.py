@@ -38,8 +38,8 @@ from tlaverify.solvers.minimal import bisect
 
 _LIMITS: Final = (Limits(length=3), Limits(length=2, listed=64, elements=3))
 """If the first circuit is too large, the second has only a few elements in each set of messages."""
-_MORE_ENTRIES: Final = 4
-"""A bag first has few entries of each kind.  If that shows nothing, it has room for two majorities."""
+_BRIEF: Final = replace(_LIMITS[0], entries=1)
+"""With integers, each further entry of a bag makes a query several times as slow."""
 _MAX_BRIEF_FAILURES: Final = 5
 _OTHER_CHOICE: Final = "it needs another choice or witness"
 _SMALL: Final = Limits(length=2, elements=4, numbers=range(-1, 3))
@@ -133,7 +133,7 @@ def decide_columns(task: CellsTask) -> Iterator[tuple[str, int, FiniteAnswer]]:
         key = precision, limits, is_initial
         return encodings.get(key) or encodings.setdefault(key, _Encoding(task, *key))
 
-    all_limits: Sequence[Limits] = _LIMITS[:1] if task.is_brief else _LIMITS
+    all_limits: Sequence[Limits] = [_BRIEF] if task.is_brief else _LIMITS
     if task.cuts_numbers and _is_state_cut(task):
         all_limits = [_SMALL]
     failures = 0
@@ -163,10 +163,10 @@ def _decide_cell(
     name: str,
     all_limits: Sequence[Limits],
 ) -> FiniteAnswer:
-    """With more entries in each bag if a few show nothing.  If that is too hard, the first answer stays."""
+    """If a few entries in each bag show nothing, try twice as many, unless that is too hard."""
     answer, limits = _decide_within(encode, column, name, all_limits)
     if answer.result is FiniteResult.BOUNDED and describe_entries(limits.entries) in answer.bounds:
-        larger, _ = _decide_within(encode, column, name, [replace(limits, entries=_MORE_ENTRIES)])
+        larger, _ = _decide_within(encode, column, name, [replace(limits, entries=2 * limits.entries)])
         return answer if larger.result is FiniteResult.UNKNOWN else larger
     return answer
 

@@ -61,6 +61,7 @@ class CellDecider(Struct, frozen=True, dict=True):
     generated   for each variable that the user draws with ``Gen(n)``, the n.
     guessed     formulas that limit some variables, which the invariant leaves without a usable type.  They
                 are further premises, so a counterexample is real, but no cell *holds*.
+    fills_gaps  as in ``FixedSystem``.
     """
 
     system: TransitionSystem
@@ -69,6 +70,7 @@ class CellDecider(Struct, frozen=True, dict=True):
     only_model: bool = False
     generated: Mapping[Symbol, Term] = field(default_factory=dict)
     guessed: Mapping[Symbol, Term] = field(default_factory=dict)
+    fills_gaps: bool = False
 
     @property
     def is_decisive(self) -> bool:
@@ -175,6 +177,7 @@ class CellDecider(Struct, frozen=True, dict=True):
         systems = []
         for instance in self.constants.instances:
             system = FixedSystem.of(instance, terms, self.prover.options, self.system.definitions)
+            system = replace(system, fills_gaps=self.fills_gaps)
             if self.constants.unknowns:
                 system = replace(system, unknowns=self.constants.unknowns, assumed=tuple(self.system.assumed))
             sizes = {v: evaluate(size, system.interpret({}, None, ())) for v, size in self.generated.items()}

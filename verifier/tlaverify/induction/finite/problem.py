@@ -68,6 +68,7 @@ class FixedSystem:
     aliases      a new symbol for each standard operator that the model replaces, as in ``Nat <- Few``.  The
                  encoder and the evaluator would compute the standard one without asking for its definition.
     unknowns     a set for each constant whose value the solver chooses, such that ``assumed`` holds.
+    fills_gaps   whether a function has the value ``NO_VALUE`` outside its domain, except in an exact circuit.
     lengths      the bounds on sequences that ``make_state`` has proved from each list of conjuncts.
     """
 
@@ -81,6 +82,7 @@ class FixedSystem:
     aliases: Mapping[Symbol, Symbol] = field(default_factory=dict)
     unknowns: Mapping[Symbol, Term] = field(default_factory=dict)
     assumed: tuple[Term, ...] = ()
+    fills_gaps: bool = False
     lengths: dict[tuple[Term, ...], dict[Term, int]] = field(default_factory=dict, init=False, compare=False)
 
     @classmethod
@@ -146,6 +148,7 @@ class FixedSystem:
         grounder.constants.update(self.constants)
         grounder.strings = sorted({"other", *(atom for atom in atoms if isinstance(atom, str))})
         grounder.limits, grounder.work.order = limits, self.order
+        grounder.fills_gaps = self.fills_gaps and precision is not Precision.EXACT
         return grounder
 
     def pick_constants(self, grounder: Grounder) -> Ternary:
@@ -160,7 +163,7 @@ class FixedSystem:
         """One of the meanings that TLA+ allows: TLC's, in which values of different kinds differ, too."""
         constants = {**self.constants, **{c: state[c] for c in self.unknowns if c in state}}
         meaning = Interpretation(constants, state, after, self.definitions, witnesses=witnesses)
-        return replace(meaning, order=self.order, apart=True, first_arm=True)
+        return replace(meaning, order=self.order, apart=True, first_arm=True, fills_gaps=self.fills_gaps)
 
 
 def list_tlc_operators(

@@ -95,6 +95,12 @@ class FixedCells(Struct, dict=True):
                 self._hard_slices += not found
                 self.accept(_select_steps(found))
 
+    def refute_with_gaps(self, keys: Sequence[CellKey]) -> None:
+        """Without a lemma, a step may store a value such as ``log[0]``.  TLA+ lets that be any value."""
+        doubtful = [key for key in keys if self.is_unrefuted(key) and self.answers[key].reason]
+        decider = replace(self.decider, fills_gaps=True)
+        self.accept(_select_steps(decider.decide(self.invariant, doubtful, is_brief=True, cuts_numbers=True)))
+
     def find_steps(self, keys: Sequence[CellKey], ranges: Mapping[Symbol, Term]) -> _Decisions:
         """The counterexamples that a brief search finds with other guessed ranges.  They are not recorded."""
         return _select_steps(self._decide_within(keys, ranges))

@@ -42,6 +42,7 @@ class Interpretation(Struct, frozen=True):
     overrides    the operators that a model computes as TLC does.  Where one has no result, its definition
                  applies if it is given.
     first_arm    whether CASE takes the first arm that applies, as in TLC.
+    fills_gaps   whether a function has the value ``NO_VALUE`` outside its domain.  That, too, is consistent.
     """
 
     constants: Mapping[Symbol, Value | Lambda | Operator] = field(default_factory=dict)
@@ -56,6 +57,7 @@ class Interpretation(Struct, frozen=True):
     apart: bool = False
     overrides: Mapping[Symbol, Implementation] = field(default_factory=dict)
     first_arm: bool = False
+    fills_gaps: bool = False
 
 
 _SMALL_INTEGERS: Final = (0, 1, -1, 2, -2, 3, 4, 5)

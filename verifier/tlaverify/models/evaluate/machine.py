@@ -15,6 +15,7 @@ from tlaverify.models.evaluate.partial_functions import make_partial_functions, 
 from tlaverify.models.evaluate.rules import NATIVE, STRICT, from_truth
 from tlaverify.models.evaluate.values import (
     FALSE,
+    NO_VALUE,
     TRUE,
     Boolean,
     FiniteFunction,
@@ -23,6 +24,7 @@ from tlaverify.models.evaluate.values import (
     Truth,
     Undefined,
     Value,
+    domain,
     function,
     pairs,
     to_text,
@@ -51,6 +53,7 @@ class Machine:
         self.descending: Final = interpretation.descending
         self.overrides: Final = interpretation.overrides
         self.first_arm: Final = interpretation.first_arm
+        self.fills_gaps: Final = interpretation.fills_gaps
         self.work: Final = work
 
     def value(self, term: Term, env: Env, frame: Frame) -> Result:
@@ -83,7 +86,11 @@ class Machine:
             if strict is None:
                 return Undefined(f"{op.name} is not evaluated")
             values = self._values(term.args, env, frame)
-            return values if isinstance(values, Undefined) else strict(values, self.work)
+            if isinstance(values, Undefined):
+                return values
+            if self.fills_gaps and op.name == "APPLY" and self._is_gap(*values):
+                return NO_VALUE
+            return strict(values, self.work)
         if kind is Kind.BOUND:
             return self._bound(term, env, frame)
         if kind is Kind.DEFINED:
@@ -91,6 +98,12 @@ class Machine:
         if kind is Kind.CONSTANT:
             return self._constant(term, env, frame)
         return self._variable(term, env, frame)
+
+    def _is_gap(self, f: Value, key: Value) -> bool:
+        """Whether TLA+ is known to leave ``f[key]`` open."""
+        if isinstance(f, FiniteFunction):
+            return compare.member(key, domain(f), self.work) is False
+        return f == NO_VALUE
 
     def _variable(self, term: Apply, env: Env, frame: Frame) -> Result:
         op = term.op

@@ -152,6 +152,10 @@ class Function(dict["Value", "Value"]):
         return Function, (dict(self),)
 
 
+NO_VALUE: Final = Model("undefined")
+"""Stands where TLA+ does not say what the value is."""
+
+
 class LazySet:
     """A set given by its membership test; the subclasses are in ``lazy.py`` and ``parts.py``."""
 

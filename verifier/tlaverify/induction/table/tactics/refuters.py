@@ -34,6 +34,8 @@ def decide_tiny(table: OpenTable, fixed: FixedCells, keys: Sequence[CellKey]) ->
 def decide_briefly(table: OpenTable, fixed: FixedCells, keys: Sequence[CellKey]) -> None:
     _decide(table, fixed, fixed.decide_briefly, keys)
     fixed.refute_by_slices(list(filter(table.is_open, keys)))
+    if not fixed.refuted:  # a step in which everything has a value is easier to read
+        fixed.refute_with_gaps(list(filter(table.is_open, keys)))
     _skip_answered(table, fixed)
 
 
