@@ -60,7 +60,7 @@ from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.frames import Frame as ConcreteFrame
 from tlaverify.models.evaluate.machine import Machine
 from tlaverify.models.evaluate.partial_functions import match_partial_functions
-from tlaverify.models.evaluate.rules import NATIVE, STRICT
+from tlaverify.models.evaluate.rules import NATIVE, STRICT, fill_gaps
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import LazySet, Undefined, Value
 from tlaverify.models.evaluate.work import OutOfFuel, Work
@@ -330,8 +330,8 @@ class Grounder:
             if part is None and not (name == "EXCEPT" and parts):
                 return None  # at once, or an endless F(n - 1) + F(n - 2) would branch at each level
             parts.append(or_undefined(part))
-        if name == "APPLY" and self.fills_gaps:
-            return apply_anywhere(self, *parts)
+        if self.fills_gaps and name in ("APPLY", "Head"):
+            return apply_anywhere(self, parts[0], 1 if name == "Head" else parts[1])
         return construct(self, name, parts)
 
     def _truth(self, value: Symbolic | None) -> Ternary:
@@ -365,6 +365,8 @@ class Grounder:
 
     def strict(self, name: str, args: tuple[Value, ...]) -> Value | None:
         """Apply a built-in operator to concrete values."""
+        if self.fills_gaps and (filled := fill_gaps(name, args, self.work)) is not None:
+            return filled
         rule = STRICT.get(name)
         found = None if rule is None else rule(args, self.work)
         return None if isinstance(found, Undefined) else found

@@ -8,7 +8,8 @@ from msgspec import Struct
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import as_function, make_function
-from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction
+from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction, or_undefined
+from tlaverify.models.evaluate.values import NO_VALUE
 lazy from tlaverify.encodings.finite.ground import Grounder
 
 
@@ -86,12 +87,22 @@ def _subsequence(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symboli
             continue
         if first > last:
             cases.append((guard, ()))
+        elif grounder.fills_gaps:
+            filled = [_read_anywhere(grounder, s, index) for index in range(first, last + 1)]
+            cases.append((guard, make_sequence(filled, [TRUE] * len(filled))))
         elif first >= 1:
             part = s.items[first - 1 : last]
             cases.append(
                 (grounder.circuit.and_((guard, s.longer(last - 1))), make_sequence(part, [TRUE] * len(part)))
             )
     return combine.restrict(combine.merge(cases), s.exact)
+
+
+def _read_anywhere(grounder: Grounder, s: SymbolicSequence, index: int) -> Symbolic:
+    if not 1 <= index <= len(s.items):
+        return NO_VALUE
+    there = s.there[index - 1]
+    return or_undefined(grounder.combine.merge([(there, s.items[index - 1]), (-there, NO_VALUE)]))
 
 
 def make_sequence(items: Sequence[Symbolic], there: Sequence[Lit]) -> Symbolic:

@@ -101,11 +101,14 @@ def test_a_bag_without_a_type(ask: Ask, lemma: str, code: int) -> None:
     assert ask(write(f"{text}Inv == ({claim}) /\\ {lemma}"))["exit"] == code
 
 
+@pytest.mark.parametrize("value", ["y[n]", "SubSeq(y, n, n)[1]", "Head(y)"])
 @pytest.mark.parametrize(("guard", "false"), [("TRUE", {"Inv/Next"}), (r"n \in DOMAIN y", set())])
-def test_a_step_stores_a_value_from_outside_a_domain(ask: Ask, guard: str, false: set[str]) -> None:
+def test_a_step_stores_a_value_from_outside_a_domain(
+    ask: Ask, value: str, guard: str, false: set[str]
+) -> None:
     line = write(rf"""
 Init == x = 0 /\ y = <<>>
-Next == \E n \in 0..2 : {guard} /\ x' = y[n] /\ UNCHANGED y
+Next == \E n \in 0..2 : {guard} /\ x' = {value} /\ UNCHANGED y
 Inv == x \in Nat /\ y \in Seq(Nat)
 """)
     assert ask(line)["false"] == false

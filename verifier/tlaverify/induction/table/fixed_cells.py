@@ -25,8 +25,8 @@ from tlaverify.models.systems.system import TransitionSystem
 
 _TINY_SHARE: Final = 0.04
 """Of a brief attempt.  That takes a few tenths of a second."""
-_MAX_HARD_SLICES: Final = 3
-"""If so many cells are too hard even without the variables that they do not read, the others will be."""
+_MAX_FAILURES: Final = 4
+"""If so many cells have no answer from a slice or with filled gaps either, the others will have none."""
 
 type _Decisions = Mapping[CellKey, CellDecision]
 
@@ -52,7 +52,7 @@ class FixedCells(Struct, dict=True):
     answers: dict[CellKey, FiniteAnswer] = field(default_factory=dict)
     refuted: dict[CellKey, Refutation] = field(default_factory=dict)
     _is_tiny: bool = True
-    _hard_slices: int = 0
+    _failures: int = 0
 
     @cached_property
     def by_cost(self) -> list[str]:
@@ -88,18 +88,24 @@ class FixedCells(Struct, dict=True):
         system = self.decider.system
         actions = dict(enumerate(system.actions, 1))
         for key in keys:
-            if key.column not in actions or self.is_unrefuted(key) or self._hard_slices >= _MAX_HARD_SLICES:
+            if key.column not in actions or self.is_unrefuted(key) or self._failures >= _MAX_FAILURES:
                 continue
             if pinned := pin_unread(system, self.invariant[key.conjunct], actions[key.column].closed):
                 found = self._decide_within([key], {**self.decider.guessed, **pinned})
-                self._hard_slices += not found
+                self._failures += not found
                 self.accept(_select_steps(found))
 
     def refute_with_gaps(self, keys: Sequence[CellKey]) -> None:
         """Without a lemma, a step may store a value such as ``log[0]``.  TLA+ lets that be any value."""
-        doubtful = [key for key in keys if self.is_unrefuted(key) and self.answers[key].reason]
+        doubtful = [
+            key
+            for key in keys
+            if (self.answers[key].reason if self.is_unrefuted(key) else self._failures < _MAX_FAILURES)
+        ]
         decider = replace(self.decider, fills_gaps=True)
-        self.accept(_select_steps(decider.decide(self.invariant, doubtful, is_brief=True, cuts_numbers=True)))
+        found = decider.decide(self.invariant, doubtful, is_brief=True, cuts_numbers=True)
+        self._failures += len(doubtful) - len(found)
+        self.accept(_select_steps(found))
 
     def find_steps(self, keys: Sequence[CellKey], ranges: Mapping[Symbol, Term]) -> _Decisions:
         """The counterexamples that a brief search finds with other guessed ranges.  They are not recorded."""

@@ -12,10 +12,9 @@ from tlaverify.models.evaluate.enabled import enabled
 from tlaverify.models.evaluate.frames import Closure, Env, Frame, Thunk
 from tlaverify.models.evaluate.kleene import all_of, any_of, negate
 from tlaverify.models.evaluate.partial_functions import make_partial_functions, match_partial_functions
-from tlaverify.models.evaluate.rules import NATIVE, STRICT, from_truth
+from tlaverify.models.evaluate.rules import NATIVE, STRICT, fill_gaps, from_truth
 from tlaverify.models.evaluate.values import (
     FALSE,
-    NO_VALUE,
     TRUE,
     Boolean,
     FiniteFunction,
@@ -24,7 +23,6 @@ from tlaverify.models.evaluate.values import (
     Truth,
     Undefined,
     Value,
-    domain,
     function,
     pairs,
     to_text,
@@ -88,8 +86,8 @@ class Machine:
             values = self._values(term.args, env, frame)
             if isinstance(values, Undefined):
                 return values
-            if self.fills_gaps and op.name == "APPLY" and self._is_gap(*values):
-                return NO_VALUE
+            if self.fills_gaps and (filled := fill_gaps(op.name, values, self.work)) is not None:
+                return filled
             return strict(values, self.work)
         if kind is Kind.BOUND:
             return self._bound(term, env, frame)
@@ -98,12 +96,6 @@ class Machine:
         if kind is Kind.CONSTANT:
             return self._constant(term, env, frame)
         return self._variable(term, env, frame)
-
-    def _is_gap(self, f: Value, key: Value) -> bool:
-        """Whether TLA+ is known to leave ``f[key]`` open."""
-        if isinstance(f, FiniteFunction):
-            return compare.member(key, domain(f), self.work) is False
-        return f == NO_VALUE
 
     def _variable(self, term: Apply, env: Env, frame: Frame) -> Result:
         op = term.op

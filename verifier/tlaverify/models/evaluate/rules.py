@@ -26,6 +26,7 @@ from tlaverify.models.evaluate.parts import BigUnion, CapOrDiff, Cup
 from tlaverify.models.evaluate.symbolic import Ray, int_less
 from tlaverify.models.evaluate.values import (
     FALSE,
+    NO_VALUE,
     ORDER,
     TRUE,
     FiniteFunction,
@@ -200,6 +201,24 @@ def _subseq(s: _Items, m: Value, n: Value) -> Result:
     if m < 1 or n > len(s):
         return Undefined(f"SubSeq({to_text(s)}, {to_text(m)}, {to_text(n)}): past the end")
     return s[m - 1 : n]
+
+
+def fill_gaps(name: str, args: tuple[Value, ...], work: Work) -> Value | None:
+    """An operator's value if functions are ``NO_VALUE`` outside their domains; None if its rule decides.
+
+    The module Sequences defines Head and SubSeq by applying the sequence.
+    """
+    match name, args:
+        case "APPLY", (f, key) if isinstance(f, FiniteFunction):
+            return NO_VALUE if compare.member(key, domain(f), work) is False else None
+        case "APPLY", (f, _) if f == NO_VALUE:
+            return NO_VALUE
+        case "Head", ((),):
+            return NO_VALUE
+        case "SubSeq", (tuple(s), int(first), int(last)):
+            work.spend(max(0, last - first))
+            return tuple(s[n - 1] if 1 <= n <= len(s) else NO_VALUE for n in range(first, last + 1))
+    return None
 
 
 def _is_finite(args: tuple[Value, ...], work: Work) -> Result:
