@@ -49,6 +49,7 @@ def test_types(tmp_path: Path, first: str, step: str, types: list[str]) -> None:
         (r"\A m \in [n : Nat] : CopiesIn(m, [n |-> -7] :> 2) <= 1", True),
         (r"\A m \in [n : Nat] : m.n < 1000", None),
         (r"\A m \in [n : Nat] : m \notin [n : 1000..9999]", None),
+        (r"{a : a \in {0, 1}, b \in Nat} \subseteq {0, 1}", None),
         (r"\A v : v \notin [n : 1000..9999]", None),
     ],
 )

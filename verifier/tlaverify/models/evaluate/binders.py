@@ -9,11 +9,13 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Num, Symbol, Term,
 from tlaverify.models.evaluate import compare
 from tlaverify.models.evaluate.choose import choose
 from tlaverify.models.evaluate.frames import Env, Frame
-from tlaverify.models.evaluate.kleene import negate
+from tlaverify.models.evaluate.kleene import any_of, negate
 from tlaverify.models.evaluate.lazy import Product
 from tlaverify.models.evaluate.parts import Filter, Image
 from tlaverify.models.evaluate.rules import from_truth
-from tlaverify.models.evaluate.values import LazyFunction, Result, Truth, Undefined, Value, function
+from tlaverify.models.evaluate.symbolic import Generic
+from tlaverify.models.evaluate.values import LazyFunction, LazySet, Result, Truth, Undefined, Value, function
+from tlaverify.models.evaluate.work import Work
 lazy from tlaverify.models.evaluate.machine import Machine
 
 
@@ -63,9 +65,25 @@ def _forall(machine: Machine, term: Bind, env: Env, frame: Frame, sense: Callabl
 
         if domain is None:
             return compare.for_every_value(test, machine.work)
-        return compare.for_all(domain, test, machine.work)
+        held = compare.for_all(domain, test, machine.work)
+        if isinstance(held, Undefined) and isinstance(domain, LazySet) and domain.rays() is None:
+            decided = _test_mentioned(domain, test, machine.work)
+            return held if isinstance(decided, Undefined) else decided
+        return held
 
     return level(0, env)
+
+
+def _test_mentioned(domain: LazySet, test: Callable[[Value], Truth], work: Work) -> Truth:
+    r"""Decide a test that is only about a few values, as ``m \in DOMAIN bag => P(m)`` is."""
+
+    def test_member(x: Value) -> Truth:
+        if isinstance(x, Generic):  # it may be in the domain or not
+            return test(x) is True or Undefined("the test is about all values")
+        is_outside = negate(compare.member(x, domain, work))
+        return is_outside is True or any_of((is_outside, test(x)))
+
+    return compare.for_every_value(test_member, work)
 
 
 def membership_guards(term: Bind) -> dict[Symbol, Term]:

@@ -1,6 +1,6 @@
 """Equality, membership, inclusion and enumeration of values, in three-valued logic."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from itertools import islice
 from typing import Final
 
@@ -254,7 +254,7 @@ def for_all(s: Value, test: Callable[[Value], Truth], work: Work) -> Truth:
     r"""``\A x \in s : test(x)``.
 
     If the set cannot be enumerated, the result is FALSE if a witness or sample violates the test.  It is TRUE
-    only by the arguments of ``symbolic.py``.
+    only by the argument of ``symbolic.py``, for sets of integers.
     """
     listed = elements(s, work)
     if not isinstance(listed, Undefined):
@@ -274,19 +274,7 @@ def for_all(s: Value, test: Callable[[Value], Truth], work: Work) -> Truth:
     for x in s.samples(work):
         if test(x) is False:
             return False
-    # As in ``m \in DOMAIN bag => P(m)``, the test may only be about a few values.
-    decided = for_every_value(lambda x: any_of(_list_excuses(x, s, test, work)), work)
-    if isinstance(decided, bool):
-        return decided
     return Undefined(f"a quantifier ranges over {to_text(s)}, which has too many elements to try")
-
-
-def _list_excuses(x: Value, s: LazySet, test: Callable[[Value], Truth], work: Work) -> Iterator[Truth]:
-    r"""The disjuncts of ``x \in s => test(x)``.  A generic value may be in the set or not."""
-    if not isinstance(x, Generic):
-        yield negate(member(x, s, work))
-    held = test(x)
-    yield Undefined("") if isinstance(x, Generic) and held is False else held
 
 
 def _for_all_integers(s: LazySet, test: Callable[[Value], Truth], work: Work) -> Truth | None:
