@@ -10,7 +10,7 @@ from tlaverify.encodings.finite.binding import ground_filter, ground_function, g
 from tlaverify.encodings.finite.choose import ground_choose, list_arms
 from tlaverify.encodings.finite.circuit import Circuit, Lit
 from tlaverify.encodings.finite.combine import MAX_ELEMENTS, Combine
-from tlaverify.encodings.finite.construct import construct, count_elements, lift, unite
+from tlaverify.encodings.finite.construct import apply_anywhere, construct, count_elements, lift, unite
 from tlaverify.encodings.finite.environment import (
     Env,
     SymbolicClosure,
@@ -21,7 +21,14 @@ from tlaverify.encodings.finite.environment import (
 )
 from tlaverify.encodings.finite.formulas import RULES
 from tlaverify.encodings.finite.quantifiers import Witnessed, ground_quantifier
-from tlaverify.encodings.finite.recursive import SEQUENCE_FOLDS, SET_FOLDS, call_recursive, ground_fold
+from tlaverify.encodings.finite.recursive import (
+    BAG_SUM,
+    SEQUENCE_FOLDS,
+    SET_FOLDS,
+    add_values,
+    call_recursive,
+    ground_fold,
+)
 from tlaverify.encodings.finite.relations import Relations
 from tlaverify.encodings.finite.spaces import estimate_size, list_elements
 from tlaverify.encodings.finite.symbolic import (
@@ -31,6 +38,7 @@ from tlaverify.encodings.finite.symbolic import (
     Cases,
     Choice,
     Elements,
+    ListedFunction,
     ListedSet,
     OpaqueSequence,
     Space,
@@ -51,7 +59,8 @@ from tlaverify.models.evaluate import values
 from tlaverify.models.evaluate.evaluate import Interpretation
 from tlaverify.models.evaluate.frames import Frame as ConcreteFrame
 from tlaverify.models.evaluate.machine import Machine
-from tlaverify.models.evaluate.rules import NATIVE, STRICT
+from tlaverify.models.evaluate.partial_functions import match_partial_functions
+from tlaverify.models.evaluate.rules import NATIVE, STRICT, fill_gaps
 from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import LazySet, Undefined, Value
 from tlaverify.models.evaluate.work import OutOfFuel, Work
@@ -94,6 +103,7 @@ class Limits(Struct, frozen=True):
     length    of an unknown sequence.
     listed    the size of the largest set whose unknown subset has an input for each element.
     elements  the number of elements in an unknown subset of a larger set.
+    entries   likewise, in an unknown function whose domain is a subset of a large set.
     numbers   the values of an unknown in a large set of integers; None for an integer of the SMT solver.
     depth     of recursive calls.  A recursion on an unknown n also descends from 0 to -1, -2 and so on.
     """
@@ -101,6 +111,7 @@ class Limits(Struct, frozen=True):
     length: int = 2
     listed: int = 2_000
     elements: int = 3
+    entries: int = 2
     depth: int = 100
     numbers: range | None = None
 
@@ -143,11 +154,13 @@ class Grounder:
         self.everything: list[Value] = []
         self.strings: list[str] = []
         self.descending = False  # whether CHOOSE takes the last value instead of the first
+        self.fills_gaps = False  # as in the evaluator's Interpretation; only for a search
         self.bound_length: Callable[[], int | OpaqueSequence | None] | None = None
         self.generated: int | None = None
         self.cuts: Final[dict[str, None]] = {}
         self.unsupported: Final[dict[Term, None]] = {}
         self.memberships: list[Lit] = []
+        self.sparse_elements: Elements = []  # the unknown elements of the subsets of large sets
         self.witnesses: list[Symbolic] = []
         self.witnessed: list[Witnessed] = []
         self.choices: Final[dict[Hashable, tuple[ListedSet, Symbolic | None]]] = {}
@@ -275,6 +288,10 @@ class Grounder:
             if measure is None and isinstance(members, Space):
                 self.give_up(term)
             return measure
+        if (op.scope, op.name) == BAG_SUM and self.combine.has_entries:
+            bag = self.value(term.args[0], env, frame)
+            if isinstance(bag, ListedFunction):
+                return add_values(self, bag)
         if (operator := self._find_operator(op, env)) is not None:
             self.spend(1)
             is_fold = (op.scope, op.name) in _COMPUTED
@@ -300,6 +317,9 @@ class Grounder:
             return None
         if name in RULES:
             return self._as_boolean(self.formula(term, env, frame))
+        if name == "UNION" and (operands := match_partial_functions(args[0])):
+            domains, codomain = (or_undefined(self.value(operand, env, frame)) for operand in operands)
+            return Space("partial", (domains, codomain))
         if name == "UNION" and is_image(args[0]):
             # listing the set of sets is exponential
             members, defined = list_images(self, args[0], env, frame)
@@ -310,6 +330,8 @@ class Grounder:
             if part is None and not (name == "EXCEPT" and parts):
                 return None  # at once, or an endless F(n - 1) + F(n - 2) would branch at each level
             parts.append(or_undefined(part))
+        if self.fills_gaps and name in ("APPLY", "Head"):
+            return apply_anywhere(self, parts[0], 1 if name == "Head" else parts[1])
         return construct(self, name, parts)
 
     def _truth(self, value: Symbolic | None) -> Ternary:
@@ -343,6 +365,8 @@ class Grounder:
 
     def strict(self, name: str, args: tuple[Value, ...]) -> Value | None:
         """Apply a built-in operator to concrete values."""
+        if self.fills_gaps and (filled := fill_gaps(name, args, self.work)) is not None:
+            return filled
         rule = STRICT.get(name)
         found = None if rule is None else rule(args, self.work)
         return None if isinstance(found, Undefined) else found
@@ -369,6 +393,8 @@ class Grounder:
         if isinstance(term, Let):
             return term.body, self._bind_let(term, env)
         if not isinstance(term, Apply) or (term.op.scope, term.op.name) in _COMPUTED:
+            return None
+        if (term.op.scope, term.op.name) == BAG_SUM and self.combine.has_entries:
             return None
         if (operator := self._find_operator(term.op, env)) is None:
             thunk = env.get(term.op)

@@ -15,7 +15,7 @@ from msgspec import Struct, field
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Assignment, Lit
 from tlaverify.kernel.term import Term
 from tlaverify.models.evaluate.steps import StepFunction, nearest
-from tlaverify.models.evaluate.values import Model, Value, function
+from tlaverify.models.evaluate.values import NO_VALUE, Value, function
 
 
 class TooLarge(Exception):
@@ -97,6 +97,23 @@ class SymbolicFunction(Struct, eq=False):
         return {k: self.guards.get(k, TRUE) for k in self.items}
 
 
+class Entry(NamedTuple):
+    """An argument of a function, its value, and the condition that it is in the domain."""
+
+    key: Symbolic
+    value: Symbolic
+    guard: Lit
+
+
+class ListedFunction(Struct, eq=False):
+    """A function whose arguments have too many possible values for a ``SymbolicFunction``, such as a bag.
+
+    Entries whose guards are true may have equal keys, but then they have equal values.
+    """
+
+    entries: list[Entry]
+
+
 class Ternary(NamedTuple):
     """A three-valued formula: TRUE if ``holds``, FALSE if ``fails``, otherwise undefined."""
 
@@ -118,7 +135,9 @@ def two_valued(lit: Lit) -> Ternary:
 
 
 class Space(Struct, eq=False):
-    r"""A set that is not listed: ``op`` is SUBSET, [->], RECSET, \X, Seq, \cup, .. or "filter".
+    r"""A set that is not listed: ``op`` is SUBSET, [->], RECSET, \X, Seq, \cup, .., "filter" or "partial".
+
+    The parts of "partial" are a set of domains and a codomain.  It has the functions on each of the domains.
 
     test  for a filter, the condition on an element of its only part.
     most  for a filter, the size or length beyond which no element passes the test, if that is known.
@@ -139,6 +158,7 @@ Symbolic = (
     | ListedSet
     | Space
     | SymbolicFunction
+    | ListedFunction
     | OpaqueSequence
     | RecursiveFunction
 )
@@ -170,6 +190,9 @@ def decode(value: Symbolic, model: Assignment) -> Value:
         return frozenset(item for item, guard in value.items.items() if model.holds(guard))
     if isinstance(value, ListedSet):
         return frozenset(decode(item, model) for item, guard in value.items if model.holds(guard))
+    if isinstance(value, ListedFunction):
+        present = (entry for entry in value.entries if model.holds(entry.guard))
+        return function({decode(entry.key, model): decode(entry.value, model) for entry in present})
     if not isinstance(value, SymbolicFunction):
         return NO_VALUE
     items = {
@@ -178,6 +201,3 @@ def decode(value: Symbolic, model: Assignment) -> Value:
     if value.numbers is None:
         return function(items)
     return StepFunction(value.numbers, {k: item for k, item in items.items() if isinstance(k, int)})
-
-
-NO_VALUE: Final = Model("undefined")

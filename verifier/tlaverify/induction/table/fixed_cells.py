@@ -7,6 +7,7 @@ from typing import Final
 from msgspec import Struct, field
 
 from tlaverify.explain.refute import Refutation
+from tlaverify.induction.assumptions.guessed_ranges import pin_unread
 from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.finite.cells import ConfirmedStep, FiniteAnswer, FiniteResult
 from tlaverify.induction.finite.constants import FixedConstants, choose_constants, list_threshold_instances
@@ -19,11 +20,15 @@ from tlaverify.induction.table.counterexamples import CounterexampleSearch, Scop
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Bind, Term
+from tlaverify.kernel.term import Bind, Symbol, Term
 from tlaverify.models.systems.system import TransitionSystem
 
 _TINY_SHARE: Final = 0.04
 """Of a brief attempt.  That takes a few tenths of a second."""
+_MAX_FAILURES: Final = 4
+"""If so many cells have no answer from a slice or with filled gaps either, the others will have none."""
+
+type _Decisions = Mapping[CellKey, CellDecision]
 
 
 class FixedCells(Struct, dict=True):
@@ -47,6 +52,7 @@ class FixedCells(Struct, dict=True):
     answers: dict[CellKey, FiniteAnswer] = field(default_factory=dict)
     refuted: dict[CellKey, Refutation] = field(default_factory=dict)
     _is_tiny: bool = True
+    _failures: int = 0
 
     @cached_property
     def by_cost(self) -> list[str]:
@@ -77,6 +83,42 @@ class FixedCells(Struct, dict=True):
         else:
             decide(is_brief=True, share=share, cuts_numbers=True, optional=self.by_cost)
 
+    def refute_by_slices(self, keys: Sequence[CellKey]) -> None:
+        """For the cells without an answer: a variable that they do not read may be what is too large."""
+        system = self.decider.system
+        actions = dict(enumerate(system.actions, 1))
+        for key in keys:
+            if key.column not in actions or self.is_unrefuted(key) or self._failures >= _MAX_FAILURES:
+                continue
+            if pinned := pin_unread(system, self.invariant[key.conjunct], actions[key.column].closed):
+                found = self._decide_within([key], {**self.decider.guessed, **pinned})
+                self._failures += not found
+                self.accept(_select_steps(found))
+
+    def refute_with_gaps(self, keys: Sequence[CellKey]) -> None:
+        """Without a lemma, a step may store a value such as ``log[0]``.  TLA+ lets that be any value."""
+        doubtful = [
+            key
+            for key in keys
+            if (self.answers[key].reason if self.is_unrefuted(key) else self._failures < _MAX_FAILURES)
+        ]
+        decider = replace(self.decider, fills_gaps=True)
+        found = decider.decide(self.invariant, doubtful, is_brief=True, cuts_numbers=True)
+        self._failures += len(doubtful) - len(found)
+        self.accept(_select_steps(found))
+
+    def find_steps(self, keys: Sequence[CellKey], ranges: Mapping[Symbol, Term]) -> _Decisions:
+        """The counterexamples that a brief search finds with other guessed ranges.  They are not recorded."""
+        return _select_steps(self._decide_within(keys, ranges))
+
+    def _decide_within(self, keys: Sequence[CellKey], ranges: Mapping[Symbol, Term]) -> _Decisions:
+        decider = replace(self.decider, guessed=ranges)
+        return decider.decide(self.invariant, keys, is_brief=True, cuts_numbers=True)
+
+    def accept(self, steps: _Decisions) -> None:
+        for key, decision in steps.items():
+            self._record(key, decision)
+
     def decide_patiently(self, keys: Sequence[CellKey]) -> None:
         self.decider.decide(self.invariant, keys, self._record, cuts_numbers=True)
 
@@ -89,8 +131,7 @@ class FixedCells(Struct, dict=True):
         for instance in () if self.refuted else list_threshold_instances(self.decider.system):
             decider = replace(self.decider, constants=FixedConstants((instance,)))
             found = decider.decide(self.invariant, keys, is_brief=True, cuts_numbers=True)
-            for key in (key for key in keys if key in found and found[key].meaning is not None):
-                self._record(key, found[key])
+            self.accept(_select_steps({key: found[key] for key in keys if key in found}))
             if self.refuted or not found:
                 return
 
@@ -141,6 +182,10 @@ class FixedCells(Struct, dict=True):
         elif decision.answer.result is not FiniteResult.UNKNOWN or key not in self.answers:
             self.answers[key] = decision.answer
         self.on_answer()
+
+
+def _select_steps(decisions: _Decisions) -> _Decisions:
+    return {key: decision for key, decision in decisions.items() if decision.meaning is not None}
 
 
 def make_decider(

@@ -143,7 +143,7 @@ def member(value: Value, s: Value, work: Work) -> Truth:
 
 def outside(value: Value, s: LazySet, work: Work) -> Truth:
     r"""``value \in s`` for a value whose kind differs from that of the elements of ``s``."""
-    if isinstance(value, Model) or work.apart:
+    if isinstance(value, Model) or (work.apart and not isinstance(value, Generic)):  # it has every kind
         return False
     return Undefined(f"TLA+ does not say whether {to_text(value)} is in {s!r}")
 

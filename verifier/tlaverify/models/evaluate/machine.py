@@ -11,7 +11,8 @@ from tlaverify.models.evaluate.binders import bind
 from tlaverify.models.evaluate.enabled import enabled
 from tlaverify.models.evaluate.frames import Closure, Env, Frame, Thunk
 from tlaverify.models.evaluate.kleene import all_of, any_of, negate
-from tlaverify.models.evaluate.rules import NATIVE, STRICT, from_truth
+from tlaverify.models.evaluate.partial_functions import make_partial_functions, match_partial_functions
+from tlaverify.models.evaluate.rules import NATIVE, STRICT, fill_gaps, from_truth
 from tlaverify.models.evaluate.values import (
     FALSE,
     TRUE,
@@ -50,6 +51,7 @@ class Machine:
         self.descending: Final = interpretation.descending
         self.overrides: Final = interpretation.overrides
         self.first_arm: Final = interpretation.first_arm
+        self.fills_gaps: Final = interpretation.fills_gaps
         self.work: Final = work
 
     def value(self, term: Term, env: Env, frame: Frame) -> Result:
@@ -82,7 +84,11 @@ class Machine:
             if strict is None:
                 return Undefined(f"{op.name} is not evaluated")
             values = self._values(term.args, env, frame)
-            return values if isinstance(values, Undefined) else strict(values, self.work)
+            if isinstance(values, Undefined):
+                return values
+            if self.fills_gaps and (filled := fill_gaps(op.name, values, self.work)) is not None:
+                return filled
+            return strict(values, self.work)
         if kind is Kind.BOUND:
             return self._bound(term, env, frame)
         if kind is Kind.DEFINED:
@@ -199,6 +205,14 @@ class Machine:
             else:
                 inner[d.symbol] = Thunk(d.body, dict(inner))
         return inner
+
+    def _union(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Result:
+        if parts := match_partial_functions(args[0]):
+            functions = make_partial_functions(*(self.value(part, env, frame) for part in parts))
+            if functions is not None:
+                return functions
+        family = self.value(args[0], env, frame)
+        return family if isinstance(family, Undefined) else STRICT["UNION"]((family,), self.work)
 
     def _and(self, args: tuple[Term, ...], env: Env, frame: Frame) -> Result:
         return from_truth(all_of(self.truth(a, env, frame) for a in args))
@@ -322,6 +336,7 @@ _LAZY: Final[dict[str, Callable[[Machine, tuple[Term, ...], Env, Frame], Result]
     "~": Machine._not,
     "=>": Machine._implies,
     "<=>": Machine._iff,
+    "UNION": Machine._union,
     "IF": Machine._if,
     "CASE": Machine._case,
     "EXCEPT": Machine._except,

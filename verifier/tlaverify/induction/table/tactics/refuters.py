@@ -4,9 +4,11 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from tlaverify.induction.graph.cells import CellKey
+from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.table.counterexamples import Scopes
 from tlaverify.induction.table.fixed_cells import FixedCells
 from tlaverify.induction.table.open_table import OpenTable
+from tlaverify.kernel.term import Term
 
 _FEW_CELLS: Final = 36
 """So many cells have their proofs in less than a second."""
@@ -20,6 +22,7 @@ def decide_suspects(table: OpenTable, fixed: FixedCells, keys: Sequence[CellKey]
         return
     _decide(table, fixed, fixed.decide_briefly, keys)
     if fixed.decider.only_model:
+        fixed.refute_by_slices(list(filter(table.is_open, keys)))
         table.skipped.update(keys)
     elif len(table.keys) > _FEW_CELLS or table.builder.sizes.matter:
         _skip_answered(table, fixed)
@@ -32,6 +35,9 @@ def decide_tiny(table: OpenTable, fixed: FixedCells, keys: Sequence[CellKey]) ->
 
 def decide_briefly(table: OpenTable, fixed: FixedCells, keys: Sequence[CellKey]) -> None:
     _decide(table, fixed, fixed.decide_briefly, keys)
+    fixed.refute_by_slices(list(filter(table.is_open, keys)))
+    if not fixed.refuted:  # a step in which everything has a value is easier to read
+        fixed.refute_with_gaps(list(filter(table.is_open, keys)))
     _skip_answered(table, fixed)
 
 
@@ -66,9 +72,14 @@ def _decide(
     for key in filter(table.is_open, keys):
         known = fixed.answers[key] if fixed.is_unrefuted(key) else table.earlier.get(key)
         plan = table.make_plan(key, known.premises if known else ())
-        if table.finite and table.builder.sizes.are_counted_in(table.builder.list_terms(key, plan)):
+        if table.finite and _needs_finite_sets(table, table.builder.list_terms(key, plan)):
             plan = table.make_plan(key, [*plan.premises, *table.finite])
         table.graph.plans[key] = plan
+
+
+def _needs_finite_sets(table: OpenTable, terms: Sequence[Term]) -> bool:
+    """A count, and a CHOOSE of a maximum, mean something only for a finite set."""
+    return table.builder.sizes.are_counted_in(terms) or bool(find_choices(terms, table.graph.system))
 
 
 def _search(table: OpenTable, fixed: FixedCells, scopes: Scopes, keys: Sequence[CellKey]) -> None:
