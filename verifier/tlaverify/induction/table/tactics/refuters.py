@@ -79,7 +79,7 @@ def _decide(
 
 def _needs_finite_sets(table: OpenTable, terms: Sequence[Term]) -> bool:
     """A count, and a CHOOSE of a maximum, mean something only for a finite set."""
-    return table.builder.sizes.are_counted_in(terms) or bool(find_choices(terms, table.graph.system))
+    return table.builder.sizes.are_counted_in(terms) or bool(find_choices(tuple(terms), table.graph.system))
 
 
 def _search(table: OpenTable, fixed: FixedCells, scopes: Scopes, keys: Sequence[CellKey]) -> None:
