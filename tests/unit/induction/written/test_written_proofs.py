@@ -183,7 +183,8 @@ Inv == \A a, b \in Nat : a > 0 /\ b > 0 => a + x > 0 /\ a*a*a + b*b*b # x*x*x
     steps = json.loads(verify(11, "infer", "Cubes.tla", "-p", "Inv", "--json", *cheap))["next"]
     (command,) = (step["command"] for step in steps if "lemmas of your own" in step["text"])
     said = verify(11, *shlex.split(command)[1:], *cheap, "--write")
-    assert "holds for 0 < a + x" in said
+    (goal,) = (line for line in said.split("\n") if line.lstrip().startswith("PROVE"))
+    assert "x * x * x" in goal and "a + x" not in goal
     (suggested,) = (line.split()[1:] for line in said.split("\n") if line.startswith("  verify prove"))
     assert "CubesInductive!Inv_" in verify(11, *suggested, "--depth", "0", "--budget", "0.01")
 

@@ -19,6 +19,7 @@ from tlaverify.induction.tactics.theory import Theory
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.mentions import mentions_next, reached_subterms
 from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.rules import separate
 from tlaverify.kernel.shapes import is_existential
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import (
@@ -133,7 +134,7 @@ class CaseSplit:
         return steps
 
     def _list_goals(self) -> list[Term]:
-        return list(conjuncts(self._notation.expand_call(self._goal) or self._goal))
+        return list(separate([self._notation.expand_call(self._goal) or self._goal]))
 
     def _find_proof(self, case: ActionCase, goal: str) -> ByProof | None:
         self._trials += 1

@@ -33,6 +33,7 @@ from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
+from tlaverify.kernel.rules import separate
 from tlaverify.kernel.sequent import Obligation, Sequent
 from tlaverify.kernel.shapes import is_universal, without_prime
 from tlaverify.kernel.structs import replace
@@ -158,7 +159,7 @@ class UserTheorems:
     def cite_for_cases(self, key: CellKey) -> list[ByProof]:
         """A proof by each theorem that concludes some conjuncts of the cell's row, in the cell's state."""
         row = self._graph.rows[key.conjunct].formula
-        parts = {*map(canonical, (row, *conjuncts(unfold_head(row, self._system.own))))}
+        parts = {*map(canonical, (row, *separate([unfold_head(row, self._system.own)])))}
         words = self._list_words(self._builder.list_terms(key, CellPlan()))
         stating = [
             theorem

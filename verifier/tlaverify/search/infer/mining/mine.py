@@ -25,6 +25,8 @@ from tlaverify.search.infer.mining.walks import list_numerals
 
 WALK_SHARE: Final = 0.3
 """Of the usual length of walks.  With these, the conjectures cost less than the start of a learner."""
+MANY_VARIABLES: Final = 15
+"""With more, the conjectures take seconds, which a goal that needs none should not wait for."""
 
 
 class Mine:

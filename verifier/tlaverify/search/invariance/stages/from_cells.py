@@ -17,7 +17,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction, is_builtin, ref
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
-from tlaverify.search.infer.mining.mine import Mine, add_positions
+from tlaverify.search.infer.mining.mine import MANY_VARIABLES, Mine, add_positions
 from tlaverify.search.infer.mining.oracles import CircuitOracle
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, Support, SupportSearch
 from tlaverify.search.infer.mining.types import make_candidates
@@ -35,8 +35,6 @@ _SLICE: Final = 1.0
 _ROUNDS: Final = (Cost.WRITTEN, [Supply.NOTHING]), (Cost.PROOF, [Supply.CLAUSES, Supply.PREDECESSORS])
 """The cost of each round, and its supplies.  Only the time of the first one counts for ``_MAX_WASTE``."""
 _BACKWARDS: Final = Supply.PREDECESSORS.name
-_MANY_VARIABLES: Final = 15
-"""With more, the conjectures take seconds, which no goal should wait for only because of the types."""
 CELLS: Final = "cells"
 """The name of this source."""
 
@@ -131,7 +129,7 @@ def _has_hard_types(run: InferenceRun, search: CircuitSupport) -> bool:
     if not search.is_allowed(types):
         return True
     written = filter(search.admit, search.mine.written)
-    return len(system.variables) > _MANY_VARIABLES and search.find_core([*written], types) is None
+    return len(system.variables) > MANY_VARIABLES and search.find_core([*written], types) is None
 
 
 def _needs_no_lemma(run: InferenceRun, search: CircuitSupport) -> bool:

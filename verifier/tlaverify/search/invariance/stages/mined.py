@@ -17,7 +17,7 @@ from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.infer.mining.mine import Mine, split_universal
+from tlaverify.search.infer.mining.mine import MANY_VARIABLES, Mine, split_universal
 from tlaverify.search.infer.mining.oracles import SplicingOracle
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, SupportSearch
 from tlaverify.search.invariance.candidates import SharedTypes, propose_lemmas
@@ -94,7 +94,7 @@ def _propose_with_own_types(run: InferenceRun, mine: Mine) -> Proposals[None]:
     # The type of a recursively computed value is seldom proved, so lemmas go without it, too.
     may_go_untyped = not run.shared.typing and _may_need_no_types(run, mine)
     if may_go_untyped and find_folds([mine.system.next], mine.system):
-        pause(Cost.WRITTEN)
+        pause(Cost.LONG_SEARCH if len(mine.system.variables) > MANY_VARIABLES else Cost.WRITTEN)
         if lemmas := _choose_lemmas(run, SupportSearch(mine, run.shared.splicing), (), Cost.WRITTEN):
             with suspend_checkpoints():
                 yield from propose_with_domains(run, mine, [*_guess_types(run, mine), *lemmas], Cost.WRITTEN)
