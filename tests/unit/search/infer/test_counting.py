@@ -92,7 +92,7 @@ def test_two_goals_share_the_laws_of_their_structured_proofs(tmp_path: Path) -> 
     module.write_text(SHELVES % "1", encoding="utf-8")
     (tmp_path / "Shelves.cfg").write_text(f"{MODEL} INVARIANTS Exact Rest", encoding="utf-8")
     assert run(["infer", str(module), "--write", str(written), "--jobs", "1"]) == 0
-    assert written.read_text(encoding="utf-8").count("LEMMA ChangedLaw") == 1
+    assert written.read_text(encoding="utf-8").count("LEMMA EqualSizes") == 1
     assert run(["check", str(written), "--only", "proofs", "--jobs", "1"]) == 0
 
     # No small instance shows this fault, so the prover must reject it.
