@@ -1,6 +1,6 @@
 """Find the invariants that the module has proved already.  A table builds on them.
 
-The conjuncts of such a *layer* are rows without cells: each cell and counterexample assumes them before its step.
+The conjuncts of such a *layer* are rows without cells: each cell assumes them before its step.
 The final theorem cites the layer's theorem, so the certificate checks that nothing rests on an open one.
 """
 
@@ -56,7 +56,7 @@ def find_layers(
 
 
 def _list_stated(system: TransitionSystem) -> Iterator[Layer]:
-    """The named theorems with a proof, whose premises are a part of the specification.  None uses LOCAL names."""
+    """The named theorems with a proof and no LOCAL names, whose premises are part of the specification."""
     theorems = _list_theorems(system.module)
     if not theorems:
         return
