@@ -21,7 +21,7 @@ from msgspec import Struct
 
 from tlaverify.encodings.instances import instance
 from tlaverify.encodings.patterns import Aliases, match_trigger
-from tlaverify.encodings.sites import Site, generalise, list_sites
+from tlaverify.encodings.sites import TermSite, generalise, list_sites
 from tlaverify.kernel import rules
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import canonical, replace_terms, subterms
@@ -64,7 +64,7 @@ def apply_lemmas(hypotheses: Sequence[Term], goal: Term, pairs: Pairs) -> tuple[
         closed = [site for site in sites if not site.bounds]
         couples += combinations(closed, 2)
         couples += product(closed, (s for s in _list_calls(stated, operators) if _is_special_case(s.bounds)))
-    groups: list[Sequence[Site]] = [*zip(sites), *couples, *(couple[::-1] for couple in couples)]
+    groups: list[Sequence[TermSite]] = [*zip(sites), *couples, *(couple[::-1] for couple in couples)]
     aliases = Aliases(hypotheses)
     facts = (fact for group in groups for lemma in lemmas for fact in _instantiate(lemma, group, aliases))
     general = {lemma.fact.term for lemma in lemmas if not _is_special_case(rules.prefix(lemma.fact.term)[0])}
@@ -78,18 +78,18 @@ def has_lemmas(hypotheses: Iterable[Term]) -> bool:
     return any(map(_read_lemmas, hypotheses))
 
 
-def _list_calls(formulas: Iterable[Term], operators: set[Symbol]) -> list[Site]:
+def _list_calls(formulas: Iterable[Term], operators: set[Symbol]) -> list[TermSite]:
     def is_call(term: Term) -> bool:
         return isinstance(term, Apply) and term.op in operators
 
     found = (site for formula in formulas for site in list_sites(formula, is_call))
-    sites = (site if site.term.free else Site(site.term) for site in found)
+    sites = (site if site.term.free else TermSite(site.term) for site in found)
     return [*{(canonical(site.term), site.bounds): site for site in sites}.values()]
 
 
-def _remove_primes(site: Site) -> Site:
+def _remove_primes(site: TermSite) -> TermSite:
     before: dict[Term, Term] = {t: t.args[0] for t in subterms(site.term) if is_builtin(t, "'")}
-    return Site(replace_terms(site.term, before), site.bounds)
+    return TermSite(replace_terms(site.term, before), site.bounds)
 
 
 def _is_special_case(bounds: Iterable[Bound]) -> bool:
@@ -97,7 +97,7 @@ def _is_special_case(bounds: Iterable[Bound]) -> bool:
     return all(bound.domain is not None and is_declared(bound.domain) for bound in bounds)
 
 
-def _instantiate(lemma: _Lemma, sites: Sequence[Site], aliases: Aliases) -> Iterator[Fact]:
+def _instantiate(lemma: _Lemma, sites: Sequence[TermSite], aliases: Aliases) -> Iterator[Fact]:
     """Two sites have the same bound variables, or only one has any."""
     bounds = max((site.bounds for site in sites), key=len)
     operators = [site.term.op for site in sites if isinstance(site.term, Apply)]

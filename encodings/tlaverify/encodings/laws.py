@@ -18,7 +18,7 @@ from msgspec import Struct
 from tlaverify.encodings.instances import spell_like
 from tlaverify.encodings.lemmas import Lemmas, expand_definitions, read_statements
 from tlaverify.encodings.patterns import Aliases, Head, match_trigger, read_head
-from tlaverify.encodings.sites import Site, generalise, list_sites
+from tlaverify.encodings.sites import TermSite, generalise, list_sites
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind, open_let
 from tlaverify.kernel.declarations import declared_in
 from tlaverify.kernel.instantiation import NotInstantiable
@@ -118,7 +118,7 @@ class _Chooser:
         self.facts: list[Fact] = []
         self._set = laws
         self._triggers = triggers
-        self._visited: set[Site] = set()
+        self._visited: set[TermSite] = set()
         self._stated: set[Term] = set()
 
     def visit(self, formula: Term, generations: int) -> None:
@@ -141,14 +141,14 @@ class _Chooser:
             self.visit(fact.term, generations - 1)
         self.facts.append(fact)
 
-    def _list_sites(self, formula: Term) -> list[Site]:
+    def _list_sites(self, formula: Term) -> list[TermSite]:
         if self._triggers.heads.isdisjoint(_list_heads(formula)):
             return []
         found = [*filter(self._triggers.is_site, subterms(formula))]
         if self._set.is_open and any(term.free for term in found):
             sites = list_sites(formula, self._triggers.is_site)
-            return [site if site.term.free else Site(site.term) for site in sites]
-        return [Site(term) for term in reversed(found) if not term.free]
+            return [site if site.term.free else TermSite(site.term) for site in sites]
+        return [TermSite(term) for term in reversed(found) if not term.free]
 
 
 def _spell_premise(fact: Fact, term: Term) -> Fact:

@@ -16,7 +16,7 @@ from tlaverify.kernel.shapes import is_image
 from tlaverify.kernel.term import Bind, Bound, Symbol, Term, ref
 
 
-class Site(Struct, frozen=True):
+class TermSite(Struct, frozen=True):
     """A term of the sequent, and the variables of the binders around it, outermost first."""
 
     term: Term
@@ -30,7 +30,7 @@ def add_bound(bounds: tuple[Bound, ...], domain: Term | None) -> tuple[Bound, ..
 
 def list_sites(
     term: Term, is_wanted: Callable[[Term], bool], bounds: tuple[Bound, ...] = (), *, is_deep: bool = True
-) -> Iterator[Site]:
+) -> Iterator[TermSite]:
     """The wanted subterms, inner ones first.
 
     is_deep  whether to look inside a wanted term.
@@ -47,10 +47,10 @@ def list_sites(
             body = instantiate(term, [ref(bound.symbol) for bound in inner[len(bounds) :]])
             yield from list_sites(body, is_wanted, inner, is_deep=is_deep)
     if is_site:
-        yield Site(term, bounds)
+        yield TermSite(term, bounds)
 
 
-def drop_unused_bounds(site: Site, kept: int) -> Site:
+def drop_unused_bounds(site: TermSite, kept: int) -> TermSite:
     """Keep the first ``kept`` variables, and of the others only those that the term depends on."""
     used = site.term.free
     for bound in reversed(site.bounds):
@@ -62,7 +62,7 @@ def drop_unused_bounds(site: Site, kept: int) -> Site:
         if bound.symbol in used:
             bounds = add_bound(bounds, bound.domain and substitute(bound.domain, names))
             names[bound.symbol] = ref(bounds[-1].symbol)
-    return Site(substitute(site.term, names), bounds)
+    return TermSite(substitute(site.term, names), bounds)
 
 
 def generalise(fact: Fact, bounds: Sequence[Bound]) -> Fact:

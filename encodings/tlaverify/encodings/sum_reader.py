@@ -13,7 +13,7 @@ from tlaverify.encodings.changes import Changes
 from tlaverify.encodings.laws import SIZES, Triggers
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.patterns import Aliases
-from tlaverify.encodings.sites import Site, add_bound, drop_unused_bounds, list_sites
+from tlaverify.encodings.sites import TermSite, add_bound, drop_unused_bounds, list_sites
 from tlaverify.encodings.sum_definitions import Sum, SumDefinition, is_count, read_sum_fact
 from tlaverify.kernel.binders import bind, open_lambda
 from tlaverify.kernel.rewrite import beta, canonical, children, replace_terms, subterms
@@ -57,7 +57,7 @@ class SumReader:
     def read_source(self, source: Term) -> Changes:
         return Changes(source, self._aliases, self._derive_sum)
 
-    def find_sums(self, sites: Iterable[Site]) -> dict[Sum, tuple[Bound, ...]]:
+    def find_sums(self, sites: Iterable[TermSite]) -> dict[Sum, tuple[Bound, ...]]:
         """The sums at the sites, and those from which a step or an operator has made them."""
         found: dict[Sum, tuple[Bound, ...]] = {}
         todo = list(sites)
@@ -67,7 +67,7 @@ class SumReader:
             one = self._derive_sum(site.term)
             if one is not None and one not in found:
                 found[one] = site.bounds if site.term.free else ()
-                todo += (Site(term, site.bounds) for term in self._list_origins(one, site.term))
+                todo += (TermSite(term, site.bounds) for term in self._list_origins(one, site.term))
         return found
 
     def _derive_sum(self, term: Term) -> Sum | None:
@@ -101,7 +101,7 @@ class SumReader:
             self._changes[one] = self.read_source(function)
         return self._changes[one]
 
-    def list_inner(self, one: Sum, bounds: tuple[Bound, ...]) -> Iterator[Site]:
+    def list_inner(self, one: Sum, bounds: tuple[Bound, ...]) -> Iterator[TermSite]:
         """The sums in its indices and in its summand.  Their first variables are the ``bounds``."""
         indices = simplify_domains(one.indices)
         inner = add_bound(bounds, indices)

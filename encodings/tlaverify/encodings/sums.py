@@ -18,7 +18,7 @@ from tlaverify.encodings.finiteness import Finiteness
 from tlaverify.encodings.instances import list_closed_calls
 from tlaverify.encodings.laws import BAGS, PICKS, SIZES, instantiate_laws
 from tlaverify.encodings.lemmas import Lemmas
-from tlaverify.encodings.sites import Site, drop_unused_bounds, generalise, list_sites
+from tlaverify.encodings.sites import TermSite, drop_unused_bounds, generalise, list_sites
 from tlaverify.encodings.sum_definitions import Sum, SumDefinition, apply_lemma, is_count, read_sum
 from tlaverify.encodings.sum_reader import MAX_SUMS, SumReader, remove_primes
 from tlaverify.kernel import rules
@@ -114,9 +114,9 @@ class _Chooser:
                 self._keep_finite(*call.args)
         return self._list_facts()
 
-    def _list_outer(self) -> Iterator[Site]:
+    def _list_outer(self) -> Iterator[TermSite]:
         """The hypotheses have their open sums mostly in lemmas and in the axioms of definitions."""
-        yield from map(Site, filter(self._reader.is_sum, self._calls))
+        yield from map(TermSite, filter(self._reader.is_sum, self._calls))
         sites = list_sites(self._goal, self._reader.is_sum, is_deep=False)
         yield from dict.fromkeys(drop_unused_bounds(site, 0) for site in sites if site.term.free)
 
@@ -132,7 +132,7 @@ class _Chooser:
             if ordered := [link for link in links if any(map(_is_ordered_pick, subterms(link)))]:
                 yield from instantiate_laws(PICKS, (), conjunction(ordered), self._lemmas)
 
-    def _is_changed_count(self, site: Site) -> bool:
+    def _is_changed_count(self, site: TermSite) -> bool:
         """``cardinality`` knows the sizes of variables, and compares two closed sets that differ by one."""
         if not is_count(site.term):
             return False
@@ -152,7 +152,7 @@ class _Chooser:
         if len(places := list_places(changes, (), frozenset())) > 1:
             self._facts.append(self._lemmas.instance("FiniteIfExtended", *sets, *_repeat_places(places)))
 
-    def _relate(self, sites: Iterable[Site]) -> None:
+    def _relate(self, sites: Iterable[TermSite]) -> None:
         """State the laws of sums that may be related, after those of the sums inside them."""
         if len(self._laws) >= _MAX_LAWS:
             return
@@ -283,13 +283,13 @@ def _is_ordered_pick(term: Term) -> bool:
     return is_choose(term) and is_universal(term.body)
 
 
-def _fix_index(site: Site, depth: int, place: Term) -> Site:
+def _fix_index(site: TermSite, depth: int, place: Term) -> TermSite:
     """The inner sum at one index of the outer sum, which has ``depth`` variables around it."""
     if len(site.bounds) == depth:
         return site
     values = {site.bounds[depth].symbol: place}
     bounds = (Bound(b.symbol, b.domain and substitute(b.domain, values)) for b in site.bounds)
-    return Site(substitute(site.term, values), tuple(bounds))
+    return TermSite(substitute(site.term, values), tuple(bounds))
 
 
 def _list_constant_summands(one: Sum, calls: Iterable[Apply]) -> list[Term]:

@@ -1,9 +1,12 @@
 ---- MODULE Census ----
 \* The lemmas are about a count that depends on a variable, which the action leaves as it is.
+\* The count has no form of a sum, so that no law describes it.
 EXTENDS Integers, TLAPS
 CONSTANTS Town, mine
 VARIABLES home, at, own, far
-Living(t, n) == LET c[k \in 0 .. n] == IF k = 0 THEN 0 ELSE c[k - 1] + (IF home[k] = t THEN 1 ELSE 0) IN c[n]
+Living(t, n) == LET c[k \in 0 .. n] == IF k = 0 THEN 0
+                                       ELSE IF c[k - 1] < 0 THEN 0 ELSE c[k - 1] + (IF home[k] = t THEN 1 ELSE 0)
+                IN c[n]
 Inv == /\ own = Living(mine, at) /\ own + far = at
        /\ \A t \in Town \ {mine} : Living(t, at) <= far
 Type == at \in Nat /\ own \in Nat /\ far \in Nat

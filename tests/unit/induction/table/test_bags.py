@@ -112,3 +112,13 @@ Next == \E n \in 0..2 : {guard} /\ x' = {value} /\ UNCHANGED y
 Inv == x \in Nat /\ y \in Seq(Nat)
 """)
     assert ask(line)["false"] == false
+
+
+def test_a_derived_type_does_not_replace_a_narrower_one_that_is_inductive(ask: Ask) -> None:
+    assert ask("Handover.tla -p Inv")["exit"] == 0
+
+
+@pytest.mark.slow
+def test_a_type_without_a_proof_gives_no_counterexample(ask: Ask) -> None:
+    found = ask("Receipts.tla -p Inv --budget 0.1")
+    assert found["exit"] in (0, 11) and not found["false"]

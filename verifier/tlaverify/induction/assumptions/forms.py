@@ -16,19 +16,19 @@ from tlaverify.induction.problem.types import write_partial_functions
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Num, Term, builtin, is_builtin, is_builtin_of
 
-type Fields = tuple[tuple[Term, Form], ...]
+type Fields = tuple[tuple[Term, TypeForm], ...]
 """The names of a record's fields in a fixed order, or the positions of a tuple, each with its form."""
 
 
 class FunctionForm(Struct, frozen=True):
     """``domain`` is the constant set on which all these functions are defined, if there is one."""
 
-    keys: Form
-    values: Form
+    keys: TypeForm
+    values: TypeForm
     domain: Term | None = None
 
 
-class Form(Struct, frozen=True):
+class TypeForm(Struct, frozen=True):
     r"""A union of the following.  Without any, no value has the form.
 
     atoms     constant sets whose elements have no known parts, such as ``Proc``, ``{"idle"}`` and ``Nat``.
@@ -39,14 +39,14 @@ class Form(Struct, frozen=True):
     """
 
     atoms: tuple[Term, ...] = ()
-    members: Form | None = None
+    members: TypeForm | None = None
     exactly: Term | None = None
     records: tuple[Fields, ...] = ()
-    items: Form | None = None
+    items: TypeForm | None = None
     function: FunctionForm | None = None
     is_unknown: bool = False
 
-    def list_parts(self) -> Iterator[Form]:
+    def list_parts(self) -> Iterator[TypeForm]:
         yield from filter(None, (self.members, self.items))
         yield from (form for fields in self.records for _, form in fields)
         if self.function is not None:
@@ -59,23 +59,23 @@ class Form(Struct, frozen=True):
         return self.is_unknown or any(part.has_unknown_part() for part in self.list_parts())
 
 
-NOTHING: Final = Form()
-UNKNOWN: Final = Form(is_unknown=True)
-NATURAL: Final = Form((builtin("Nat"),))
-INTEGER: Final = Form((builtin("Int"),))
-EMPTY_FUNCTION: Final = Form(records=((),))
+NOTHING: Final = TypeForm()
+UNKNOWN: Final = TypeForm(is_unknown=True)
+NATURAL: Final = TypeForm((builtin("Nat"),))
+INTEGER: Final = TypeForm((builtin("Int"),))
+EMPTY_FUNCTION: Final = TypeForm(records=((),))
 
 
 def is_tuple(fields: Fields) -> bool:
     return all(isinstance(name, Num) for name, _ in fields)
 
 
-def join(forms: Iterable[Form]) -> Form:
+def join(forms: Iterable[TypeForm]) -> TypeForm:
     """The least form that has all values of these."""
     return reduce(_join_two, forms, NOTHING)
 
 
-def _join_two(a: Form, b: Form) -> Form:
+def _join_two(a: TypeForm, b: TypeForm) -> TypeForm:
     if b in (a, NOTHING):
         return a
     if a == NOTHING:
@@ -83,7 +83,7 @@ def _join_two(a: Form, b: Form) -> Form:
     if a.is_unknown or b.is_unknown:
         return UNKNOWN
     exactly = {form.exactly for form in (a, b) if form.members is not None}
-    joined = Form(
+    joined = TypeForm(
         atoms=_join_atoms((*a.atoms, *b.atoms)),
         members=_join_optional(a.members, b.members),
         exactly=exactly.pop() if len(exactly) == 1 else None,
@@ -94,7 +94,7 @@ def _join_two(a: Form, b: Form) -> Form:
     return _absorb_tuples(joined)
 
 
-def _join_optional(a: Form | None, b: Form | None) -> Form | None:
+def _join_optional(a: TypeForm | None, b: TypeForm | None) -> TypeForm | None:
     return (a or b) if a is None or b is None else _join_two(a, b)
 
 
@@ -125,7 +125,7 @@ def _join_functions(f: FunctionForm | None, g: FunctionForm | None) -> FunctionF
     return FunctionForm(_join_two(f.keys, g.keys), _join_two(f.values, g.values), domain)
 
 
-def _absorb_tuples(form: Form) -> Form:
+def _absorb_tuples(form: TypeForm) -> TypeForm:
     """``<<>>`` is the first value of a sequence, and also of a function whose domain grows."""
     tuples = [fields for fields in form.records if is_tuple(fields)]
     others = tuple(fields for fields in form.records if not is_tuple(fields))
@@ -137,7 +137,7 @@ def _absorb_tuples(form: Form) -> Form:
     return form
 
 
-def as_function(form: Form) -> FunctionForm:
+def as_function(form: TypeForm) -> FunctionForm:
     """The arguments and the values of all functions of this form, including records and sequences."""
     if form.is_unknown:
         return FunctionForm(UNKNOWN, UNKNOWN)
@@ -149,11 +149,11 @@ def as_function(form: Form) -> FunctionForm:
     return FunctionForm(join(key for key, _ in pairs), join(value for _, value in pairs))
 
 
-def _name_key(name: Term) -> Form:
-    return NATURAL if isinstance(name, Num) else Form((builtin("{}", name),))
+def _name_key(name: Term) -> TypeForm:
+    return NATURAL if isinstance(name, Num) else TypeForm((builtin("{}", name),))
 
 
-def is_covered(form: Form, other: Form) -> bool:
+def is_covered(form: TypeForm, other: TypeForm) -> bool:
     """Whether the other form has all of its labels and structures.  Sets of numbers all count as equal."""
     if form.is_unknown or other.is_unknown:
         return True
@@ -172,14 +172,14 @@ def is_covered(form: Form, other: Form) -> bool:
     return all(any(_has_fields(dict(fields), kind) for kind in kinds) for fields in form.records)
 
 
-def _has_fields(fields: Mapping[Term, Form], other: Mapping[Term, Form]) -> bool:
+def _has_fields(fields: Mapping[Term, TypeForm], other: Mapping[Term, TypeForm]) -> bool:
     return fields.keys() == other.keys() and all(is_covered(fields[name], other[name]) for name in fields)
 
 
-def write_type(form: Form, integers: Term) -> Term:
+def write_type(form: TypeForm, integers: Term) -> Term:
     """The set of all values of a form without unknown parts, with ``integers`` in place of Int."""
 
-    def write(part: Form) -> Term:
+    def write(part: TypeForm) -> Term:
         return write_type(part, integers)
 
     labels = [label for atom in form.atoms if is_builtin(atom, "{}") for label in atom.args]

@@ -25,7 +25,7 @@ from tlaverify.induction.assumptions.forms import (
     NATURAL,
     NOTHING,
     UNKNOWN,
-    Form,
+    TypeForm,
     is_covered,
     join,
     write_type,
@@ -75,7 +75,7 @@ class _Operator(NamedTuple):
     env: _Env
 
 
-type _Env = Mapping[Symbol, Form | _Operator]
+type _Env = Mapping[Symbol, TypeForm | _Operator]
 
 
 class _Assignment(NamedTuple):
@@ -113,13 +113,13 @@ class DerivedTypes:
         return is_covered(self._forms.get(variable, NOTHING), allowed)
 
     @cached_property
-    def _forms(self) -> Mapping[Symbol, Form]:
+    def _forms(self) -> Mapping[Symbol, TypeForm]:
         try:
             return self._find_fixpoint()
         except _OutOfSteps, RecursionError:
             return {}
 
-    def _find_fixpoint(self) -> Mapping[Symbol, Form]:
+    def _find_fixpoint(self) -> Mapping[Symbol, TypeForm]:
         """Init comes first.  Without it, an update would seem to begin a function whose domain grows."""
         interpreter = _Interpreter(self._system)
         state = {v: get_members(interpreter.evaluate(type_, {})) for v, type_ in self._stated.items()}
@@ -167,19 +167,21 @@ class _Interpreter:
 
     def __init__(self, system: TransitionSystem) -> None:
         self._system: Final = system
-        self._state: Mapping[Symbol, Form] = {}
-        self._known: Final[dict[Hashable, Form]] = {}
+        self._state: Mapping[Symbol, TypeForm] = {}
+        self._known: Final[dict[Hashable, TypeForm]] = {}
         self._constant: Final[dict[Term, bool]] = {}
         self._calls: Final[list[Symbol]] = []
         self._left = _MAX_TERMS
 
-    def assign(self, assignments: Sequence[_Assignment], state: Mapping[Symbol, Form]) -> dict[Symbol, Form]:
+    def assign(
+        self, assignments: Sequence[_Assignment], state: Mapping[Symbol, TypeForm]
+    ) -> dict[Symbol, TypeForm]:
         """The forms of the variables, together with those that the assignments compute from them."""
         self._state = state
         self._known.clear()
         grown = dict(state)
         for variable, values, bounds in assignments:
-            env: dict[Symbol, Form] = {}
+            env: dict[Symbol, TypeForm] = {}
             for bound in bounds:
                 domain = UNKNOWN if bound.domain is None else self.evaluate(bound.domain, env)
                 env[bound.symbol] = get_members(domain)
@@ -187,7 +189,7 @@ class _Interpreter:
             grown[variable] = UNKNOWN if form.measure_depth() > _MAX_DEPTH else form
         return grown
 
-    def evaluate(self, term: Term, env: _Env) -> Form:
+    def evaluate(self, term: Term, env: _Env) -> TypeForm:
         self._left -= 1
         if self._left < 0:
             raise _OutOfSteps
@@ -197,7 +199,7 @@ class _Interpreter:
             self._known[term] = self._name_constant(term, self._compute(term, env))
         return self._known[term]
 
-    def _name_constant(self, term: Term, form: Form) -> Form:
+    def _name_constant(self, term: Term, form: TypeForm) -> TypeForm:
         """A constant set keeps its name as a domain.  An interval such as ``Proc == 1..N`` is a sort, too."""
         if form.members is None or term.free:
             return form
@@ -205,13 +207,15 @@ class _Interpreter:
             self._constant[term] = is_constant(term, self._system.definitions)
         if not self._constant[term]:
             return form
-        return replace(form, members=Form((term,)) if is_builtin(term, "..") else form.members, exactly=term)
+        return replace(
+            form, members=TypeForm((term,)) if is_builtin(term, "..") else form.members, exactly=term
+        )
 
-    def _compute(self, term: Term, env: _Env) -> Form:
+    def _compute(self, term: Term, env: _Env) -> TypeForm:
         if isinstance(term, Num):
             return NATURAL if term.value >= 0 else INTEGER
         if isinstance(term, Str):
-            return Form((builtin("{}", term),))
+            return TypeForm((builtin("{}", term),))
         if isinstance(term, Bind):
             return self._compute_binder(term, env)
         if isinstance(term, Let):
@@ -225,13 +229,13 @@ class _Interpreter:
             return self._compute_builtin(term, env)
         if term.op.kind is Kind.VARIABLE:
             return self._state.get(term.op, NOTHING)
-        if isinstance(meaning := env.get(term.op), Form):
+        if isinstance(meaning := env.get(term.op), TypeForm):
             return meaning
         if meaning is not None:
             return self._call(term, meaning, env)
         return self._compute_declared(term, env)
 
-    def _compute_builtin(self, term: Apply, env: _Env) -> Form:
+    def _compute_builtin(self, term: Apply, env: _Env) -> TypeForm:
         name = term.op.name
         if name in ("IF", "CASE"):
             return join(self.evaluate(arm, env) for arm in split_arms(term.args)[1])
@@ -239,7 +243,7 @@ class _Interpreter:
             return RULES[name](term, [self.evaluate(operand, env) for operand in term.args])
         return BOOLEAN if name in PREDICATES or name in ("TRUE", "FALSE") else UNKNOWN
 
-    def _compute_declared(self, term: Apply, env: _Env) -> Form:
+    def _compute_declared(self, term: Apply, env: _Env) -> TypeForm:
         op = term.op
         if op.scope == "FiniteSets":
             return NATURAL if op.name == "Cardinality" else BOOLEAN
@@ -247,26 +251,26 @@ class _Interpreter:
             return self._describe_constant(op) if op.kind is Kind.CONSTANT and not op.arity else UNKNOWN
         body = definition.body
         if not term.args and is_unbounded_choice(body) and recursive_constructor(body) is None:
-            return Form((builtin("{}", term),))  # a null value
+            return TypeForm((builtin("{}", term),))  # a null value
         return self._call(term, _Operator(definition.params, body, {}), env)
 
-    def _describe_constant(self, constant: Symbol) -> Form:
+    def _describe_constant(self, constant: Symbol) -> TypeForm:
         """Its use tells whether it is a label, a number or a set of names.  Any other needs an ASSUME."""
         system = self._system
         sort = sorts_of(system).of(constant)
         own = ref(constant)
         if sort.shape == "set" and sort.parts[0].representative.shape not in _STRUCTURED:
-            return Form(members=Form((own,)))
+            return TypeForm(members=TypeForm((own,)))
         if sort.shape not in (*_STRUCTURED, "Boolean") and not sort.counted:
-            return Form((builtin("{}", own),))
+            return TypeForm((builtin("{}", own),))
         type_ = read_shape(system, own, conjunction(system.assumed))
         if type_ is not None and constant not in self._calls:
             return get_members(self._call(Apply(constant), _Operator((), type_, {}), {}))
         if sort.shape in _STRUCTURED:
-            return UNKNOWN if sort.counted or sort.shape == "set" else Form((builtin("{}", own),))
+            return UNKNOWN if sort.counted or sort.shape == "set" else TypeForm((builtin("{}", own),))
         return NATURAL if sort.counted else BOOLEAN
 
-    def _call(self, term: Apply, operator: _Operator, env: _Env) -> Form:
+    def _call(self, term: Apply, operator: _Operator, env: _Env) -> TypeForm:
         if self._calls.count(term.op) >= _UNROLLED:
             return NOTHING
         inner = dict(operator.env)
@@ -278,12 +282,12 @@ class _Interpreter:
         finally:
             self._calls.pop()
 
-    def _pass_operator(self, argument: Term, env: _Env) -> Form | _Operator:
+    def _pass_operator(self, argument: Term, env: _Env) -> TypeForm | _Operator:
         if isinstance(argument, Lambda):
             return _Operator(argument.params, argument.body, env)
         return env.get(argument.op, UNKNOWN) if isinstance(argument, Apply) else UNKNOWN
 
-    def _compute_binder(self, term: Bind, env: _Env) -> Form:
+    def _compute_binder(self, term: Bind, env: _Env) -> TypeForm:
         if is_quantified(term):
             return BOOLEAN
         if is_unbounded_choice(term) and (constructor := recursive_constructor(term)) is not None:
@@ -298,17 +302,17 @@ class _Interpreter:
         if term.binder is Binder.CHOOSE:
             return elements[0]
         if term.binder is Binder.FILTER:
-            return Form(members=elements[0])
+            return TypeForm(members=elements[0])
         if NOTHING in elements:
-            return EMPTY_FUNCTION if term.binder is Binder.FUNCTION else Form(members=NOTHING)
+            return EMPTY_FUNCTION if term.binder is Binder.FUNCTION else TypeForm(members=NOTHING)
         symbols = (bound.symbol for bound in term.bounds)
         body = self.evaluate(term.body, {**env, **dict(zip(symbols, elements, strict=True))})
         if term.binder is Binder.MAP:
-            return Form(members=body)
+            return TypeForm(members=body)
         return make_function(domains[0] if len(domains) == 1 else _multiply(domains), body)
 
 
-def _multiply(domains: Sequence[Form]) -> Form:
+def _multiply(domains: Sequence[TypeForm]) -> TypeForm:
     factors = [domain.exactly for domain in domains if domain.exactly not in (None, PREFIX)]
     exactly = builtin("\\X", *filter(None, factors)) if len(factors) == len(domains) else None
-    return Form(members=make_tuple([*map(get_members, domains)]), exactly=exactly)
+    return TypeForm(members=make_tuple([*map(get_members, domains)]), exactly=exactly)

@@ -113,20 +113,23 @@ class TypeCandidates(Struct, dict=True):
 
         return follow()
 
-    def list_formulas(self, variable: Symbol) -> Iterator[Term]:
+    def list_formulas(self, variable: Symbol, *, is_tested: bool = True) -> Iterator[Term]:
+        """is_tested: whether a false one is replaced.  If so, a narrow guess may come before a likely one."""
         known = set()
-        for formula in self._list_guesses(variable):
+        for formula in self._list_guesses(variable, is_tested):
             if formula and formula not in known and not stub_problem([formula], self.system.definitions):
                 known.add(formula)
                 yield formula
 
-    def _list_guesses(self, variable: Symbol) -> Iterator[Term | None]:
+    def _list_guesses(self, variable: Symbol, is_tested: bool) -> Iterator[Term | None]:
         stated = read_shape(self.system, ref(variable), self.stated)
         yield _state_type(variable, stated)
         if self.subject is not None:
             yield from self._read_module(self.subject, variable)
         yield from self._widen(variable, stated)
         if self._is_sample_poor(variable):
+            # A derived type ignores the guards, so it may be inductive and yet too wide for the invariant.
+            yield self._state_sampled(variable) if is_tested else None
             yield from self.list_derived(variable)
         sampled = self._sampled.types.get(variable)
         if sampled in [builtin("SUBSET", builtin(name)) for name in ("Nat", "Int")]:

@@ -94,7 +94,8 @@ class MissingTypes(Struct, dict=True):
         """
         if not self.lacks_bag:
             return {}
-        likely = {v: f for v in self._untyped for f in islice(self._candidates.list_formulas(v), 1)}
+        guesses = {v: self._candidates.list_formulas(v, is_tested=False) for v in self._untyped}
+        likely = {v: formula for v, formulas in guesses.items() for formula in islice(formulas, 1)}
         read = self.decider.system.find_variables(self.candidate)
         return {v: f for v, f in likely.items() if v not in read or self._uses(f, "UNION", "RECSET", "Seq")}
 

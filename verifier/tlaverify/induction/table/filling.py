@@ -27,7 +27,7 @@ from tlaverify.induction.table.columns import list_columns, select_cells
 from tlaverify.induction.table.conjuncts import CandidateInvariant, split_candidate
 from tlaverify.induction.table.counterexamples import CounterexampleSearch
 from tlaverify.induction.table.fixed_cells import FixedCells
-from tlaverify.induction.table.layers import Layer
+from tlaverify.induction.table.layers import InvariantLayer
 from tlaverify.induction.table.loop import CellLoop
 from tlaverify.induction.table.open_table import OpenTable
 from tlaverify.induction.table.options import InductiveOptions
@@ -109,7 +109,7 @@ class Filling(Struct, dict=True, kw_only=True):
     trials: CellTrials
     options: InductiveOptions
     file: ProofFile = field(default_factory=ProofFile)
-    layers: Sequence[Layer] = ()
+    layers: Sequence[InvariantLayer] = ()
     reserved: set[str] = field(default_factory=set)
     needs_proofs: bool = False
     listener: FillingListener = field(default_factory=FillingListener)
@@ -167,14 +167,11 @@ class Filling(Struct, dict=True, kw_only=True):
         """Go on with these added types."""
         self._open_cells(added)
         self._guess_deferred()
-        self._enter_cells()
+        self.loop.add_rows(self.cells.table)
+        self._inherited = [key for key in self.cells.table.graph.plans if key.conjunct == WHOLE]
 
     def _guess_deferred(self) -> None:
         self.cells.fixed.decider = replace(self.decider, guessed=self.types.guessed)
-
-    def _enter_cells(self) -> None:
-        self.loop.add_rows(self.cells.table)
-        self._inherited = [key for key in self.cells.table.graph.plans if key.conjunct == WHOLE]
 
     def decide(self, budget: float = inf) -> None:
         """As in ``CellLoop``.  With ``fail_fast``, it ends at the first counterexample."""
@@ -208,7 +205,8 @@ class Filling(Struct, dict=True, kw_only=True):
         """Add the other types as soon as a cell shows that it needs them, and else as a last resort."""
         if self._may_complete:
             self.loop.decide(_QUICK_BUDGET)
-            self._complete_types_if_needed()
+            if self._needs_deferred_types():
+                self._complete_types()
         work()
         if self._may_complete and self.cells.table.list_open() and not self.cells.table.refuted:
             self._complete_types()
@@ -220,34 +218,14 @@ class Filling(Struct, dict=True, kw_only=True):
         self.types.may_defer = False
         self.change_types(self.types.narrow)
 
-    def _complete_types_if_needed(self) -> None:
-        """If the types that a cell needs have no quick proof, the user gets the step that they exclude."""
-        before = self.cells
-        if before.table.refuted:
-            return
-        keys = before.table.list_open()
-        own = [key for key in keys if key.conjunct != before.candidate.added]
-        steps = before.fixed.find_steps(own, self.types.loose)
-        if not steps and own == keys:
-            return
-        self._complete_types()
-        if steps and not self._proves_types_quickly():
-            self.types.may_defer = True
-            self._cells = before
-            self.listener.on_rows(before)
-            self._enter_cells()
-            before.fixed.accept(steps)
-
-    def _proves_types_quickly(self) -> bool:
-        """Also true if one of the user's rows has a counterexample, which makes the proof needless."""
-        table = self.cells.table
-        added = self.cells.candidate.added
-        first = self.loop.find_open_cell(_QUICK_BUDGET)
-        if first is not None and first.conjunct != added:
-            self.loop.decide(_QUICK_BUDGET)
-        if any(key.conjunct != added for key in table.refuted):
-            return True
-        return not table.refuted and all(key.conjunct != added for key in table.list_open())
+    def _needs_deferred_types(self) -> bool:
+        """Whether the added types so far are open, or a cell fails for values that the others exclude."""
+        cells = self.cells
+        if cells.table.refuted:
+            return False
+        keys = cells.table.list_open()
+        is_open = any(key.conjunct == cells.candidate.added for key in keys)
+        return is_open or bool(cells.fixed.find_steps(keys, self.types.loose))
 
     def prepare_proof(self) -> None:
         """Join the easy cells of each column, and drop what the lemmas of the hard ones do not need."""

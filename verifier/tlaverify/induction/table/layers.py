@@ -30,7 +30,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 
 
-class Layer(Struct, frozen=True):
+class InvariantLayer(Struct, frozen=True):
     """The theorem ``Spec => []formula``.  ``opening`` has the temporal definitions in its premise."""
 
     theorem: str
@@ -40,12 +40,12 @@ class Layer(Struct, frozen=True):
 
 def find_layers(
     system: TransitionSystem, given: Sequence[tuple[str, Term]], trials: CellTrials, unproved: dict[str, str]
-) -> tuple[Layer, ...]:
+) -> tuple[InvariantLayer, ...]:
     """The proved layers below the candidate.  Raises KeyboardInterrupt.
 
     unproved  the theorems that must not be used, with their states.  It gets those that turn out unproved.
     """
-    layers: list[Layer] = []
+    layers: list[InvariantLayer] = []
     for layer in _list_stated(system):
         if layer.theorem not in unproved and _lie_below([*layers, layer], given, system):
             if state := _audit(layer.theorem, system.module, trials):
@@ -55,7 +55,7 @@ def find_layers(
     return tuple(layers)
 
 
-def _list_stated(system: TransitionSystem) -> Iterator[Layer]:
+def _list_stated(system: TransitionSystem) -> Iterator[InvariantLayer]:
     """The named theorems with a proof and no LOCAL names, whose premises are part of the specification."""
     theorems = _list_theorems(system.module)
     if not theorems:
@@ -78,10 +78,12 @@ def _list_stated(system: TransitionSystem) -> Iterator[Layer]:
             is_citable = all(called(symbol, names) for symbol in used if symbol in system.own)
             is_invariant = level_of(formula, system.definitions) is Level.STATE
             if is_invariant and is_citable and known.issuperset(all_conjuncts(premise, system.own)):
-                yield Layer(name, formula, opening)
+                yield InvariantLayer(name, formula, opening)
 
 
-def _lie_below(layers: Sequence[Layer], given: Sequence[tuple[str, Term]], system: TransitionSystem) -> bool:
+def _lie_below(
+    layers: Sequence[InvariantLayer], given: Sequence[tuple[str, Term]], system: TransitionSystem
+) -> bool:
     """False if the last layer adds nothing, leaves nothing to check, or has a proof about the candidate."""
 
     def list_rows(formulas: Sequence[tuple[str, Term]]) -> set[Term]:

@@ -39,7 +39,7 @@ from tlaverify.induction.graph.writer import list_words, write_around, write_fac
 from tlaverify.induction.problem.fresh_names import pick_unused_name, take_unused_name
 from tlaverify.induction.table.columns import list_columns
 from tlaverify.induction.table.conjuncts import CandidateInvariant
-from tlaverify.induction.table.layers import Layer
+from tlaverify.induction.table.layers import InvariantLayer
 from tlaverify.induction.table.written.proof_file import Piece, ProofFile, select_kept
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.structs import replace
@@ -77,7 +77,7 @@ class TableProof:
         properties: Mapping[str, Term],
         file: ProofFile,
         *,
-        layers: Sequence[Layer] = (),
+        layers: Sequence[InvariantLayer] = (),
     ) -> None:
         self._layers: Final = layers
         self._builder, self._outline, self._trials = builder, builder.outline, trials
