@@ -1,10 +1,11 @@
 """A table builds on the invariants that the module has proved, and on no others."""
 
 from collections.abc import Callable
-from pathlib import Path
+from functools import partial
 from typing import Any
 
 import pytest
+from module_edits import edit_module
 
 from tlaverify.frontends.cli.start import run
 
@@ -12,10 +13,7 @@ Ask = Callable[[str], Any]
 QUESTION = "Layers.tla -p Second"
 
 
-def edit(old: str, new: str) -> None:
-    text = Path("Layers.tla").read_text(encoding="utf-8")
-    assert old in text
-    Path("Layers.tla").write_text(text.replace(old, new, 1), encoding="utf-8")
+edit = partial(edit_module, "Layers.tla")
 
 
 def test_the_verdict_names_the_layer_and_the_proof_cites_it(ask: Ask) -> None:

@@ -1,10 +1,12 @@
 """An open cell is narrowed down to a lemma, which closes the cell once it is proved."""
 
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
+from module_edits import edit_module
 
 from tlaverify.frontends.cli.start import run
 
@@ -23,10 +25,7 @@ PROOF = r"""
 pytestmark = pytest.mark.slow
 
 
-def edit(old: str, new: str) -> None:
-    text = Path("Market.tla").read_text(encoding="utf-8")
-    assert old in text
-    Path("Market.tla").write_text(text.replace(old, new, 1), encoding="utf-8")
+edit = partial(edit_module, "Market.tla")
 
 
 def test_the_printed_lemma_closes_its_cell_once_it_is_proved(ask: Ask) -> None:

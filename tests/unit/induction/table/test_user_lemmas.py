@@ -2,10 +2,12 @@
 
 import json
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
+from module_edits import edit_module
 
 from tlaverify.frontends.cli.start import run
 
@@ -15,10 +17,7 @@ QUESTION = "Roster.tla -p Inv"
 pytestmark = pytest.mark.slow
 
 
-def edit(old: str, new: str) -> None:
-    text = Path("Roster.tla").read_text(encoding="utf-8")
-    assert old in text
-    Path("Roster.tla").write_text(text.replace(old, new, 1), encoding="utf-8")
+edit = partial(edit_module, "Roster.tla")
 
 
 def test_the_written_proof_cites_the_lemma_and_checks(ask: Ask) -> None:

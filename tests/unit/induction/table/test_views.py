@@ -2,10 +2,12 @@
 
 import shutil
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
+from module_edits import edit_module
 
 from tlaverify.frontends.cli.start import run
 
@@ -16,10 +18,7 @@ QUESTION = "Votes.tla -p Inv --spec Spec"
 pytestmark = pytest.mark.slow
 
 
-def edit(old: str, new: str) -> None:
-    text = Path("Votes.tla").read_text(encoding="utf-8")
-    assert old in text
-    Path("Votes.tla").write_text(text.replace(old, new, 1), encoding="utf-8")
+edit = partial(edit_module, "Votes.tla")
 
 
 def test_two_cells_cite_one_lemma_and_the_proof_checks(ask: Ask) -> None:
