@@ -21,17 +21,17 @@ from msgspec import Struct
 
 from tlaverify.encodings.instances import instance
 from tlaverify.encodings.patterns import Aliases, match_trigger
-from tlaverify.encodings.sites import TermSite, generalise, list_sites
+from tlaverify.encodings.sites import TermSite, generalise, list_sites, remove_primes
 from tlaverify.kernel import rules
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.rewrite import canonical, replace_terms, subterms
+from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_declared
-from tlaverify.kernel.term import Apply, Bound, Kind, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Bound, Kind, Symbol, Term
 from tlaverify.kernel.work import at_most
 
 _MAX_INSTANCES: Final = 200
-"""For one sequent.  A cell of ZooKeeper's protocol has about half as many."""
+"""For one sequent.  The pairs grow with the square of the calls, so single calls come first."""
 
 
 class Pairs(Enum):
@@ -59,7 +59,8 @@ def apply_lemmas(hypotheses: Sequence[Term], goal: Term, pairs: Pairs) -> tuple[
     lemmas = [*chain(*map(_read_lemmas, stated))]
     operators = {call.op for lemma in lemmas for call in chain(*lemma.triggers)}
     sites = _list_calls([goal, *(h for h in hypotheses if h not in stated)], operators)
-    couples = [(site, twin) for site in sites if (twin := _remove_primes(site)) != site]
+    twins = ((site, TermSite(remove_primes(site.term), site.bounds)) for site in sites)
+    couples = [(site, twin) for site, twin in twins if twin != site]
     if pairs is Pairs.CLOSED:
         closed = [site for site in sites if not site.bounds]
         couples += combinations(closed, 2)
@@ -85,11 +86,6 @@ def _list_calls(formulas: Iterable[Term], operators: set[Symbol]) -> list[TermSi
     found = (site for formula in formulas for site in list_sites(formula, is_call))
     sites = (site if site.term.free else TermSite(site.term) for site in found)
     return [*{(canonical(site.term), site.bounds): site for site in sites}.values()]
-
-
-def _remove_primes(site: TermSite) -> TermSite:
-    before: dict[Term, Term] = {t: t.args[0] for t in subterms(site.term) if is_builtin(t, "'")}
-    return TermSite(replace_terms(site.term, before), site.bounds)
 
 
 def _is_special_case(bounds: Iterable[Bound]) -> bool:

@@ -10,10 +10,10 @@ from msgspec import Struct
 
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import instantiate, placeholder
-from tlaverify.kernel.rewrite import children, substitute, subterms
+from tlaverify.kernel.rewrite import children, replace_terms, substitute, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_image
-from tlaverify.kernel.term import Bind, Bound, Symbol, Term, ref
+from tlaverify.kernel.term import Bind, Bound, Symbol, Term, is_builtin, ref
 
 
 class TermSite(Struct, frozen=True):
@@ -63,6 +63,11 @@ def drop_unused_bounds(site: TermSite, kept: int) -> TermSite:
             bounds = add_bound(bounds, bound.domain and substitute(bound.domain, names))
             names[bound.symbol] = ref(bounds[-1].symbol)
     return TermSite(substitute(site.term, names), bounds)
+
+
+def remove_primes(term: Term) -> Term:
+    """The same term in the state before the step."""
+    return replace_terms(term, {part: part.args[0] for part in subterms(term) if is_builtin(part, "'")})
 
 
 def generalise(fact: Fact, bounds: Sequence[Bound]) -> Fact:

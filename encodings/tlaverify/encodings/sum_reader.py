@@ -13,10 +13,10 @@ from tlaverify.encodings.changes import Changes
 from tlaverify.encodings.laws import SIZES, Triggers
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.patterns import Aliases
-from tlaverify.encodings.sites import TermSite, add_bound, drop_unused_bounds, list_sites
+from tlaverify.encodings.sites import TermSite, add_bound, drop_unused_bounds, list_sites, remove_primes
 from tlaverify.encodings.sum_definitions import Sum, SumDefinition, is_count, read_sum_fact
 from tlaverify.kernel.binders import bind, open_lambda
-from tlaverify.kernel.rewrite import beta, canonical, children, replace_terms, subterms
+from tlaverify.kernel.rewrite import beta, canonical, children, replace_terms
 from tlaverify.kernel.term import Apply, Binder, Bound, Term, builtin, is_builtin, is_builtin_of, ref
 
 MAX_SUMS: Final = 10
@@ -109,10 +109,6 @@ class SumReader:
         for term, around in ((indices, bounds), (summand, inner)):
             for site in list_sites(term, self.is_sum, around, is_deep=False):
                 yield drop_unused_bounds(site, len(bounds))
-
-
-def remove_primes(term: Term) -> Term:
-    return replace_terms(term, {part: part.args[0] for part in subterms(term) if is_builtin(part, "'")})
 
 
 def _list_twin_calls(call: Term, own: SumDefinition, definitions: Sequence[SumDefinition]) -> Iterator[Term]:

@@ -18,9 +18,9 @@ from tlaverify.encodings.finiteness import Finiteness
 from tlaverify.encodings.instances import list_closed_calls
 from tlaverify.encodings.laws import BAGS, PICKS, SIZES, instantiate_laws
 from tlaverify.encodings.lemmas import Lemmas
-from tlaverify.encodings.sites import TermSite, drop_unused_bounds, generalise, list_sites
+from tlaverify.encodings.sites import TermSite, drop_unused_bounds, generalise, list_sites, remove_primes
 from tlaverify.encodings.sum_definitions import Sum, SumDefinition, apply_lemma, is_count, read_sum
-from tlaverify.encodings.sum_reader import MAX_SUMS, SumReader, remove_primes
+from tlaverify.encodings.sum_reader import MAX_SUMS, SumReader
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import free_variables
 from tlaverify.kernel.instantiation import NotInstantiable
