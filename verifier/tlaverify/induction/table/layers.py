@@ -124,6 +124,7 @@ def _audit(theorem: str, module: ModuleInfo, trials: CellTrials) -> str:
     trials.status(f"checking {theorem}")
     probe = ModuleUnit("LEMMA", pick_unused_name("Cited", module.scope.names), "TRUE", ByProof((theorem,)))
     snapshot = trials.read(ProofModule(trials.path.stem, (module.name,), (probe,)).text())
-    if snapshot.diagnostics:
+    obligations = [] if snapshot.diagnostics else list_obligations(snapshot)
+    if not obligations:
         return "not checked"
-    return next(iter(audit_citations(snapshot, list_obligations(snapshot), trials.prover).values()), "")
+    return next(iter(audit_citations(snapshot, obligations, trials.prover).values()), "")
