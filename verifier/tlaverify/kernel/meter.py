@@ -39,6 +39,10 @@ class Operation(IntEnum):
     """A literal that the SAT solver assigns."""
     LEARNER_NODE = 15_000
     """A node of the learner's search for a clause, or a ground instance of a clause."""
+    SIMULATED_GATE = 350
+    """A gate that is evaluated for a vector of states, or visited on the way to others."""
+    WORD = 2
+    """An operation of numpy on one element of an array."""
     PROOF_CHARACTER = 7_000
     """A character of a generated proof that is printed, parsed and turned into obligations."""
     SOLVER_MICROSECOND = 1_000

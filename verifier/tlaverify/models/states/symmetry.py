@@ -26,7 +26,11 @@ def symmetric_values(instance: Instance, goal: Term) -> Classes:
         return []
     if any(c.arity for c in system.constants):
         return []
-    constants = tuple(instance.constants.values())
+    return group_interchangeable(tuple(instance.constants.values()))
+
+
+def group_interchangeable(constants: tuple[Value, ...]) -> Classes:
+    """Group the model values that can be swapped without changing one of these values."""
     classes: Classes = []
     for value in ORDER.sorted(_model_values(constants)):
         for known in classes:

@@ -28,6 +28,7 @@ from tlaverify.search.infer.mining import walks
 from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Proposals
 from tlaverify.search.invariance.stages.from_cells import CELLS, propose_from_cells, propose_holding
+from tlaverify.search.invariance.stages.from_engine import propose_by_ic3
 from tlaverify.search.invariance.stages.mined import propose_mined
 from tlaverify.search.invariance.stages.state import LEARNER, MINING, InferenceRun
 from tlaverify.search.invariance.stages.table import propose_hard_goals, propose_inductive_goals
@@ -166,6 +167,7 @@ STAGES: Final[tuple[Stage, ...]] = (
     Stage("table", propose_inductive_goals),
     Stage("hints", _propose_hints, for_steps=True, is_quick=True),
     Stage("corner-cases", walk=lambda run: walks.walk_corner_cases(run.problem), for_steps=True),
+    Stage("ic3", propose_by_ic3, for_steps=True),
     Stage(CELLS, propose_from_cells, is_early=_suits_circuits),
     Stage("other-constants", walk=_walk_other_constants, is_early=lambda run: run.has_many_slow_goals),
     Stage("constants-from-numerals", walk=lambda run: walks.walk_to_numerals(run.problem, run.budget)),

@@ -42,6 +42,7 @@ from tlaverify.search.invariance.candidates import SharedTypes
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.proposal import Feedback, Proposal
+lazy from tlaverify.search.infer.ic3.search import SharedCircuits
 
 LEARNER: Final = "general"
 """The name of the main strategy, and of the source that gives it its first turn."""
@@ -82,6 +83,7 @@ class SharedState(Struct, dict=True):
     unproved: set[Term] = field(default_factory=set)
     walks: dict[str, list[Walks]] = field(default_factory=dict)
     runs: dict[Term, InferenceRun] = field(default_factory=dict)
+    circuits: SharedCircuits = field(default_factory=dict)
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
 

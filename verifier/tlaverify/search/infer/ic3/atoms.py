@@ -1,0 +1,233 @@
+r"""Fill the vocabulary: from the types, from the text, with comparisons of numbers, and with quantifiers.
+
+Most lemmas about quorums are a guard that is *widened* by one literal.  From ``\A n \in Q : Voted(n, b)``
+comes ``\A n \in Q : Voted(n, b) \/ ~Left(n, b)``, which says that the quorum can still vote.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import combinations, islice, permutations, product
+from typing import Final
+
+from tlaverify.induction.problem.types import INDICES
+from tlaverify.kernel.binders import free_variables
+from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Apply, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.models.systems.numerals import numerals_in
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.ic3.cases import Case
+from tlaverify.search.infer.ic3.layout import Form, Layout
+from tlaverify.search.infer.ic3.sorts import NAT, Sorts
+from tlaverify.search.infer.ic3.text_atoms import TextAtoms
+from tlaverify.search.infer.ic3.vocabulary import (
+    PLAIN_COST,
+    SIDE_COST,
+    Cube,
+    Literal,
+    Predicate,
+    Role,
+    Vocabulary,
+)
+
+_COMPARISON_COST: Final = 110
+_TEXT_COST: Final = 115
+_QUANTIFIED_COST: Final = 130
+_PART_COST: Final = 30
+"""For each further comparison inside an atom.  A long formula often fits the samples by chance."""
+_COUNTER_COST: Final = 200
+"""For ``counter = i``.  A comparison says as much, and generalises better."""
+_PIN_COST: Final = 300
+_PINNED: Final = range(17)
+"""No circuit has larger numbers, apart from those that a constant or a numeral names."""
+_MAX_WIDENED: Final = 400
+"""For one quantifier.  The cheapest literals come first."""
+
+
+def collect_atoms(
+    system: TransitionSystem, sorts: Sorts, layouts: Sequence[Layout], cases: Sequence[Case], goals: Sequence[Term]
+) -> Vocabulary:
+    """``goals`` includes the hints.  Raises one of TOO_LARGE."""
+    text = TextAtoms(sorts)
+    for goal in goals:
+        text.read_formula(goal, is_claim=True)
+    for case in cases:
+        text.read_case(case)
+    parts = [part for layout in layouts for part in layout.walk()]
+    vocabulary = Vocabulary(sorts)
+    numerals = numerals_in(system, [system.init, system.next, *goals])
+    limits = [*numerals, *(ref(c) for c in system.constants if not c.arity and _is_number(sorts, ref(c)))]
+    _add_latches(vocabulary, parts)
+    _add_sides(vocabulary, system, numerals)
+    _add_equations(vocabulary, parts)
+    _add_comparisons(vocabulary, parts, list(text.numbers), limits)
+    for formula in text.formulas:
+        cost = _TEXT_COST if sorts.reads_state(formula) else SIDE_COST
+        vocabulary.add_atom(formula, cost + _PART_COST * max(0, _count_parts(formula, system) - 1))
+    _add_projections(vocabulary, parts)
+    _add_widened(vocabulary, text.searches)
+    return vocabulary
+
+
+def _count_parts(formula: Term, system: TransitionSystem) -> int:
+    return sum(is_builtin_of(term, ("\\in", "=", "<", "<=")) for term in reached_subterms([formula], system.own))
+
+
+def _is_number(sorts: Sorts, constant: Term) -> bool:
+    return sorts.is_fixed(constant) and sorts.is_number(builtin("{}", constant))
+
+
+def _list_value_sorts(sorts: Sorts, part: Layout) -> list[Term]:
+    """The sorts whose elements a single value may be."""
+    variables = (p for p in part.patterns if isinstance(p, Apply) and p.op in sorts.of)
+    return [sorts.of[variable.op] for variable in variables] if part.form is Form.SCALAR else []
+
+
+def _add_latches(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
+    sorts = vocabulary.sorts
+    for part in parts:
+        is_counter = not {NAT, builtin("Int")}.isdisjoint(_list_value_sorts(sorts, part))
+        is_constant = not variables_in(part.path, sorts.definitions)
+        tests = part.list_tests()
+        if part.patterns == (builtin("TRUE"), builtin("FALSE")) and part.form is Form.SCALAR and not part.exists:
+            tests = [part.path]
+        for pattern, test in zip(part.patterns, tests, strict=False):
+            cost = SIDE_COST if is_constant else PLAIN_COST
+            vocabulary.add_atom(test, _COUNTER_COST if is_counter and pattern.free else cost, Role.LATCH)
+
+
+def _add_sides(vocabulary: Vocabulary, system: TransitionSystem, numerals: Sequence[Num]) -> None:
+    """What tells the elements of the sorts apart in an instance."""
+    sorts = vocabulary.sorts
+    constants = [ref(c) for c in system.constants if not c.arity and sorts.is_fixed(ref(c))]
+    for sort in sorts.used:
+        vocabulary.add_distinct(sort)
+    for sort in sorts.used:
+        one = sorts.make_variable(sort)
+        members = set(sorts.list_members(sort))
+        sides = [builtin("=", one, c) for c in constants if members & {*sorts.list_members(builtin("{}", c))}]
+        if base := sorts.find_member_sort(sort):
+            sides.append(builtin("\\in", sorts.make_variable(base), one))
+        for other in sorts.used:
+            two = sorts.make_variable(other)
+            are_numbers = sorts.is_number(sort) and sorts.is_number(other)
+            if are_numbers and sorts.are_comparable(sort, other):
+                sides.append(builtin("<=", one, two))
+            if other != sort and not members.isdisjoint(sorts.list_members(other)):
+                if not are_numbers or sorts.are_comparable(sort, other):
+                    sides += builtin("=", one, two), builtin("\\in", one, other)
+        if sorts.is_number(sort):
+            sides += (builtin("=", one, numeral) for numeral in numerals)
+        for side in sides:
+            vocabulary.add_atom(side, SIDE_COST)
+        if sorts.is_number(sort):
+            for number in (builtin("-.", Num(1)), *map(Num, _PINNED)):
+                vocabulary.add_atom(builtin("=", one, number), _PIN_COST, Role.PIN)
+
+
+def _rename(sorts: Sorts, term: Term) -> Term:
+    """The term with new variables, so that an atom can relate it to itself."""
+    return substitute(term, {v: sorts.make_variable(sorts.of[v]) for v in free_variables(term)})
+
+
+def _add_equations(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
+    """Two values of one sort may be equal, and a set may contain another one, or such a value."""
+    sorts = vocabulary.sorts
+    values = [(part.path, sort) for part in parts for sort in _list_value_sorts(sorts, part)]
+    for number, (path, sort) in enumerate(values):
+        for other, own in values[number:]:
+            if own == sort and (other != path or path.free):
+                vocabulary.add_atom(builtin("=", path, _rename(sorts, other)), _COMPARISON_COST)
+
+
+def _add_comparisons(
+    vocabulary: Vocabulary, parts: Sequence[Layout], computed: Sequence[Term], limits: Sequence[Term]
+) -> None:
+    """Order the numbers of the state, and the offsets, counts and sums of the text, without naming values."""
+    sorts = vocabulary.sorts
+    stored = {p.path: s for p in parts for s in _list_value_sorts(sorts, p) if sorts.is_number(s)}
+    stored |= {builtin("Len", part.path): INDICES for part in parts if part.form is Form.SEQUENCE}
+    keys = (part.patterns for part in parts if part.form is not Form.SCALAR or not _list_value_sorts(sorts, part))
+    indexing = dict.fromkeys(sorts.of[v] for own in keys for pattern in own for v in free_variables(pattern))
+    for path, sort in stored.items():
+        others = [_rename(sorts, other) for other, own in stored.items() if sorts.are_comparable(sort, own)]
+        others += limits
+        others += (sorts.make_variable(s) for s in indexing if sorts.is_number(s) and sorts.are_comparable(s, sort))
+        for other in others:
+            _compare(vocabulary, path, other, _COMPARISON_COST)
+    measures = [t for t in computed if t.free <= sorts.of.keys() and sorts.reads_state(t)]
+    measures = [term for term in measures if not sorts.list_types(term) and not is_builtin(term, "Len")]
+    bounds = [term for term in computed if sorts.is_fixed(term)]
+    for measure in measures:
+        for other in (*stored, *measures, *limits, *bounds):
+            _compare(vocabulary, measure, _rename(sorts, other), _TEXT_COST + _PART_COST)
+
+
+def _compare(vocabulary: Vocabulary, one: Term, other: Term, cost: int) -> None:
+    for pair in permutations((one, other)) if one != other else ():
+        vocabulary.add_atom(builtin("<=", *pair), cost)
+
+
+def _add_projections(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
+    """That a set has no element with certain fields.  In a lemma's conclusion, it has one."""
+    for test in (test for part in parts if part.form is not Form.SCALAR for test in part.list_tests()):
+        if (number := vocabulary.add_atom(test, PLAIN_COST)) is not None:
+            sorts = vocabulary.predicates[number].sorts
+            variables = tuple(range(len(sorts)))
+            for count in range(1, len(sorts) + 1):
+                for hidden in combinations(variables, count):
+                    vocabulary.add_clause(Cube(sorts, (Literal(number, variables),)), hidden, _QUANTIFIED_COST)
+
+
+def _add_widened(vocabulary: Vocabulary, searches: Sequence[tuple[Apply, list[Term]]]) -> None:
+    sorts = vocabulary.sorts
+    numbered = enumerate(vocabulary.predicates)
+    atoms = [(n, p) for n, p in numbered if p.term is not None and variables_in(p.term, sorts.definitions)]
+    atoms.sort(key=lambda pair: pair[1].cost)
+    bases = {sort: sorts.find_member_sort(sort) for sort in sorts.used}
+    members = [(sorts.make_variable(base), sorts.make_variable(sort)) for sort, base in bases.items() if base]
+    selections = [(member, [builtin("\\in", member, quorum)]) for member, quorum in members]
+    for variable, conditions in searches:
+        constant = [one for one in conditions if not variables_in(one, sorts.definitions)]
+        if constant and constant != conditions:
+            selections.append((variable, constant))
+    seen = set()
+    for is_selection, found in ((False, searches), (True, selections)):
+        for variable, conditions in found:
+            cube = _read_cube(vocabulary, variable.op, conditions)
+            if cube is None or (cube, is_selection) in seen:
+                continue
+            seen.add((cube, is_selection))
+            for longer in islice(_extend(cube, atoms, is_selection), _MAX_WIDENED):
+                own = [vocabulary.predicates[literal.predicate].cost for literal in longer.literals]
+                parts = sum(_PART_COST + max(0, cost - PLAIN_COST) for cost in own)
+                vocabulary.add_clause(longer, [0], _QUANTIFIED_COST - _PART_COST + parts)
+
+
+def _read_cube(vocabulary: Vocabulary, first: Symbol, conditions: Sequence[Term]) -> Cube | None:
+    """The conditions as a cube, in which this variable has the index 0."""
+    variables = list(dict.fromkeys([first, *(v for one in conditions for v in free_variables(one))]))
+    literals = []
+    for condition in conditions:
+        if (number := vocabulary.add_atom(condition, _QUANTIFIED_COST + _PART_COST)) is None:
+            return None
+        literals.append(Literal(number, tuple(map(variables.index, free_variables(condition)))))
+    return Cube(tuple(vocabulary.sorts.of[variable] for variable in variables), tuple(literals))
+
+
+def _extend(
+    cube: Cube, atoms: Sequence[tuple[int, Predicate]], has_own_variables: bool
+) -> Iterator[Cube]:
+    """The cube with one more literal about its first variable.  The other arguments are new, or the cube's."""
+    taken = {literal.variables: literal.predicate for literal in cube.literals}
+    for number, predicate in atoms:
+        if has_own_variables:
+            for place in (n for n, sort in enumerate(predicate.sorts) if sort == cube.sorts[0]):
+                new = [*range(len(cube.sorts), len(cube.sorts) + len(predicate.sorts) - 1)]
+                literal = Literal(number, (*new[:place], 0, *new[place:]))
+                sorts = (*cube.sorts, *predicate.sorts[:place], *predicate.sorts[place + 1 :])
+                yield Cube(sorts, (*cube.literals, literal))
+            continue
+        columns = ([v for v, own in enumerate(cube.sorts) if own == sort] for sort in predicate.sorts)
+        for row in product(*columns):
+            if 0 in row and taken.get(row) not in (number, predicate.opposite):
+                yield Cube(cube.sorts, (*cube.literals, Literal(number, row)))

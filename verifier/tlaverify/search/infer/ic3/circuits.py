@@ -1,0 +1,95 @@
+"""The circuits and samples of one system with given types.  The searches for all its goals share them."""
+
+from collections.abc import Generator, Hashable
+from functools import cached_property
+from random import Random
+from typing import Final
+
+import numpy as np
+
+from tlaverify.encodings.finite.circuit import Lit
+from tlaverify.search.infer.ic3.blueprint import SizedInstance, Blueprint
+from tlaverify.search.infer.ic3.clauses import ClauseSolver
+from tlaverify.search.infer.ic3.gates import Layers, pack_states, unpack_states
+from tlaverify.search.infer.ic3.literals import GroundLiterals
+from tlaverify.search.infer.ic3.machine import Machine, StateSpace
+from tlaverify.search.infer.ic3.proposals import Proposer
+from tlaverify.search.infer.ic3.samples import Samples
+from tlaverify.search.infer.ic3.walks import Exploration, Path, Walker
+
+_MAX_KEPT: Final = 6
+"""Instances.  One with samples takes tens of megabytes."""
+
+
+class InstanceCircuit:
+    """Builds each part when it is first needed.  Each raises GaveUp or one of TOO_LARGE."""
+
+    def __init__(self, blueprint: Blueprint, sized: SizedInstance, seed: int) -> None:
+        self.sized: Final = sized
+        self.states: Final = StateSpace(blueprint, sized)
+        self._chance: Final = Random(seed)
+
+    @cached_property
+    def has_initial_state(self) -> bool:
+        """False if the assumptions allow no constants of these sizes, too."""
+        solver = ClauseSolver(self.states.circuit)
+        solver.require([*self.states.facts, self.states.init])
+        return solver.solve([])
+
+    @cached_property
+    def machine(self) -> Machine:
+        return Machine(self.states)
+
+    @cached_property
+    def literals(self) -> GroundLiterals:
+        return GroundLiterals(self.states)
+
+    @cached_property
+    def walker(self) -> Walker:
+        return Walker(self.machine, self._chance)
+
+    @cached_property
+    def _exploration(self) -> Exploration:
+        return Exploration(self.walker, self._chance)
+
+    def explore(self, good: Lit) -> Generator[None, None, Path | None]:
+        """Finish the walks, unless they meet a state that is not good or leave the types.  Returns that path."""
+        exploration = self._exploration
+        test = Layers(self.states.circuit, self.states.latches, [-good])
+        tested = 0
+        while True:
+            if len(exploration.states) > tested:
+                bad = np.flatnonzero(unpack_states(test.run(pack_states(exploration.states[tested:]))))
+                if len(bad):
+                    return exploration.find_path(tested + int(bad[0]))
+                tested = len(exploration.states)
+            if exploration.is_finished:
+                return exploration.escape
+            exploration.advance()
+            yield
+
+    @cached_property
+    def samples(self) -> Samples:
+        """These need ``explore``."""
+        return Samples(self.literals, self.walker, self._exploration.states, self._chance)
+
+    @cached_property
+    def proposer(self) -> Proposer:
+        return Proposer(self.literals, self.samples, self._chance)
+
+
+class Circuits:
+    """The instances of a blueprint that were used last."""
+
+    def __init__(self, blueprint: Blueprint, seed: int) -> None:
+        self.blueprint: Final = blueprint
+        self._seed: Final = seed
+        self._kept: Final[dict[Hashable, InstanceCircuit]] = {}
+
+    def open(self, sized: SizedInstance) -> InstanceCircuit:
+        """Raises one of TOO_LARGE."""
+        circuit = self._kept.pop(sized.key, None) or InstanceCircuit(self.blueprint, sized, self._seed)
+        self._kept[sized.key] = circuit
+        if len(self._kept) > _MAX_KEPT:
+            del self._kept[next(iter(self._kept))]
+        return circuit

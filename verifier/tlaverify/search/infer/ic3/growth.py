@@ -1,0 +1,66 @@
+"""The order in which a search visits its instances."""
+
+from collections.abc import Hashable, Iterable, Iterator, Mapping
+from contextlib import suppress
+from typing import Final
+
+from tlaverify.induction.finite.problem import TOO_LARGE
+from tlaverify.kernel.term import Symbol
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.constants import SIZES
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.search.infer.ic3.circuits import Circuits, InstanceCircuit
+from tlaverify.search.infer.ic3.clauses import GaveUp
+from tlaverify.search.infer.ic3.sizes import Sizes
+
+_MAX_EXTRA: Final = 6
+"""The elements that a set may get beyond those asked for, if the assumptions name many distinct ones."""
+
+
+class Growth:
+    """Raises GaveUp if the assumptions allow no small instance.
+
+    model    if given, the values of the constants.  Only the bounds on numbers and sequences grow then.
+    current  the instance in which lemmas are sought.
+    """
+
+    def __init__(self, circuits: Circuits, model: Mapping[Symbol, Value] | None) -> None:
+        self.circuits: Final = circuits
+        self._chooser: Final = circuits.blueprint.chooser
+        self._model: Final = model
+        if (first := self._fit(self._chooser.least)) is None:
+            raise GaveUp
+        self.current = first
+
+    def list_small(self) -> Iterator[InstanceCircuit]:
+        """One more element for each set that has only two.  These circuits cost less than a failed proof."""
+        sizes = self.current.sized.sizes
+        return self._open_all(sizes.resize({c: size + 1}) for c, size in sizes.constants if size < SIZES[-1])
+
+    def list_larger(self, refuting: Mapping[Symbol, Value] | None) -> Iterator[InstanceCircuit]:
+        """First the sizes of the table's counterexample, if it has one."""
+        sizes = self.current.sized.sizes
+        wanted = self._chooser.measure(refuting or {})
+        joined = sizes.resize({c: max(size, wanted.get(c, 0)) for c, size in sizes.constants})
+        usual = sizes.resize({c: max(size, SIZES[-1]) for c, size in sizes.constants})
+        return self._open_all([joined, *self._chooser.list_larger(sizes), usual])
+
+    def _open_all(self, candidates: Iterable[Sizes]) -> Iterator[InstanceCircuit]:
+        seen: set[Hashable] = {self.current.sized.key}
+        for sizes in candidates:
+            if (circuit := self._fit(sizes)) and circuit.sized.key not in seen:
+                seen.add(circuit.sized.key)
+                yield circuit
+
+    def _fit(self, sizes: Sizes) -> InstanceCircuit | None:
+        """The instance with these sizes, or with larger sets if the assumptions need them."""
+        candidates = [sizes]
+        for extra in range(1, _MAX_EXTRA + 1) if self._chooser.unknown and self._model is None else ():
+            candidates += (sizes.resize({c: size + extra}) for c, size in sizes.constants)
+            candidates.append(sizes.resize({c: size + extra for c, size in sizes.constants}))
+        with suppress(NotExplored, GaveUp, *TOO_LARGE):
+            for candidate in dict.fromkeys(candidates):
+                circuit = self.circuits.open(self.circuits.blueprint.size(candidate, self._model))
+                if circuit.has_initial_state:
+                    return circuit
+        return None

@@ -1,0 +1,216 @@
+"""Find lemmas in one instance after the other, until the table proves them for every size.
+
+The search goes on where the table's counterexample lies, or else in the first larger instance in which the
+lemmas fail.  The lemmas of one instance are the seeds for the next.
+"""
+
+from collections.abc import Callable, Container, Generator, Hashable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from typing import Final
+
+from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.finite.problem import TOO_LARGE
+from tlaverify.induction.problem.families import guess_facts_for_lemmas, guess_family_operator_facts
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.problem.types import Typing, build_typing
+from tlaverify.induction.question.types import TypeCandidates, TypeChoice
+from tlaverify.kernel.structs import replace
+from tlaverify.kernel.term import Symbol, Term, conjunction
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unread import without_unread
+from tlaverify.models.traces.trace import Trace
+from tlaverify.search.infer.engine import Lemmas, Pause
+from tlaverify.search.infer.ic3.blueprint import Blueprint
+from tlaverify.search.infer.ic3.circuits import Circuits, InstanceCircuit
+from tlaverify.search.infer.ic3.clauses import GaveUp
+from tlaverify.search.infer.ic3.frames import Frames, Reachable
+from tlaverify.search.infer.ic3.growth import Growth
+from tlaverify.search.infer.ic3.queries import Claim, Queries
+from tlaverify.search.infer.ic3.replay import find_untyped, replay_path, shorten_path
+from tlaverify.search.infer.ic3.statement import Writer
+from tlaverify.search.infer.ic3.support import Graph, Supports
+from tlaverify.search.infer.ic3.vocabulary import Cube
+from tlaverify.search.infer.ic3.walks import Path
+
+_MAX_RETYPINGS: Final = 8
+_MAX_INSTANCES: Final = 12
+"""If each size needs further lemmas, the atoms cannot say what they have in common."""
+_FAILURES: Final = (GaveUp, NotExplored, *TOO_LARGE)
+
+type _Steps[T] = Generator[Lemmas | None, None, T]
+type SharedCircuits = dict[Hashable, Circuits]
+
+
+class Ic3Engine:
+    """An ``Engine``.
+
+    shared  the circuits of all goals of the problem's system.
+    taken   names that the variables of a lemma must not have.
+    model   if given, only these values of the constants matter.
+    """
+
+    def __init__(
+        self,
+        problem: Problem,
+        shared: SharedCircuits,
+        taken: Container[str],
+        seed: int,
+        model: Mapping[Symbol, Value] | None = None,
+    ) -> None:
+        self._problem: Final = problem
+        self._shared: Final = shared
+        self._taken: Final = taken
+        self._seed: Final = seed
+        self._model: Final = model
+        self._proved: Sequence[Term] = ()
+        self._refuting: Mapping[Symbol, Value] | None = None
+        self._size = "a first instance"
+        self._frames: Frames | None = None
+        self._state: Callable[[Cube], Term] | None = None
+        self._last: list[Term] = []
+        self._steps: Final = self._search()
+
+    @property
+    def progress(self) -> str:
+        if self._frames is None:
+            return f"sampling states for {self._size}"
+        return f"looking for lemmas for {self._size}: frame {self._frames.top}, {len(self._frames.levels)} so far"
+
+    def list_useful_lemmas(self) -> list[Term]:
+        """Those that have sufficed in the last instance, or else the cheapest that are inductive in this one."""
+        if self._last or self._frames is None or self._state is None:
+            return self._last
+        return [self._state(cube) for cube in self._frames.list_useful()]
+
+    def advance(self, proved: Sequence[Term], seconds: float) -> Lemmas | Trace | Pause:
+        self._proved = proved
+        deadline = get_seconds_spent() + seconds
+        try:
+            while (found := next(self._steps)) is None:
+                if get_seconds_spent() >= deadline:
+                    return Pause.PAUSED
+        except StopIteration as end:
+            return end.value or Pause.EXHAUSTED
+        return found
+
+    def reject(self, constants: Mapping[Symbol, Value] | None) -> None:
+        self._refuting = constants
+
+    def _search(self) -> _Steps[Trace | None]:
+        """Begin again whenever a path leaves the types."""
+        problem = self._problem
+        whole = problem.system
+        # A counter that nothing reads would end each walk at our bound on numbers.
+        system = without_unread(whole, (problem.searched, *problem.additions.hints, *problem.steps))
+        candidates = TypeCandidates(whole, problem.typing.plain)
+        choice = TypeChoice([fact for variable in whole.variables for fact in candidates.begin(variable)])
+        for _ in range(_MAX_RETYPINGS):
+            typing = self._read_types(choice, system)
+            try:
+                growth = Growth(self._open_circuits(system, typing), self._model)
+                try:
+                    yield from self._grow(growth, typing)
+                    return None
+                except Reachable as reached:
+                    circuit = growth.current
+                    path = reached.path
+                if untyped := find_untyped(circuit.machine, path):
+                    choice.replace_false([fact.formula for fact in choice.facts if fact.variable in untyped])
+                elif system is not whole:  # a trace needs all variables
+                    system = whole
+                else:
+                    return self._replay(circuit, path)
+            except _FAILURES:
+                return None
+        return None
+
+    def _read_types(self, choice: TypeChoice, system: TransitionSystem) -> Typing:
+        given = self._problem.typing
+        types = build_typing(system, conjunction(choice.formulas)).types
+        if types == given.types:
+            return given
+        facts = tuple(filter(system.has_variables_of, given.facts))
+        return given.restrict(()).with_types(types).with_facts(facts)
+
+    def _open_circuits(self, system: TransitionSystem, typing: Typing) -> Circuits:
+        problem = self._problem
+        formulas = (problem.searched, *problem.related, *problem.additions.hints, *problem.steps)
+        goals = tuple(filter(system.has_variables_of, formulas))
+        key = system.variables, tuple(typing.types.items()), frozenset(goals)
+        if key not in self._shared:
+            self._shared[key] = Circuits(Blueprint(system, typing.types, goals), self._seed)
+        return self._shared[key]
+
+    def _replay(self, circuit: InstanceCircuit, path: Path) -> Trace | None:
+        goal = self._problem.goal
+        shorter = shorten_path(circuit.walker, path, -circuit.states.ground(goal).fails)
+        return replay_path(circuit.machine, shorter, goal)
+
+    def _grow(self, growth: Growth, typing: Typing) -> _Steps[None]:
+        blueprint = growth.circuits.blueprint
+        self._state = Writer(self._problem.system, blueprint.vocabulary, self._taken).state
+        seeds: list[Cube] = []
+        for _ in range(_MAX_INSTANCES):
+            supports, seeds = yield from self._solve(growth.current, typing, seeds)
+            if (graph := (yield from supports.minimise(seeds))) is None:
+                return
+            lemmas = self._write_lemmas(graph, typing, growth.current)
+            self._last = [lemma for lemma in lemmas.premises if lemma is not None]
+            if (yield from self._move_to_failure(growth, growth.list_small(), graph, typing)):
+                continue
+            yield lemmas
+            if not (yield from self._move_to_failure(growth, growth.list_larger(self._refuting), graph, typing)):
+                yield replace(lemmas, is_stable=True)
+                return
+
+    def _open_queries(self, circuit: InstanceCircuit, typing: Typing) -> Queries:
+        problem = self._problem
+        proved = list(filter(circuit.states.blueprint.system.has_variables_of, self._proved))
+        return Queries(circuit.machine, circuit.literals, Claim(problem.searched, problem.steps, typing.facts, proved))
+
+    def _solve(
+        self, circuit: InstanceCircuit, typing: Typing, seeds: Sequence[Cube]
+    ) -> _Steps[tuple[Supports, list[Cube]]]:
+        self._size = circuit.sized.description
+        self._frames = None
+        supports = Supports(self._open_queries(circuit, typing))
+        yield None
+        if supports.queries.find_initial([-supports.queries.good]) is None and supports.find(None, []) is not None:
+            return supports, []
+        if path := (yield from circuit.explore(supports.queries.good)):
+            raise Reachable(path)
+        self._frames = Frames(supports, circuit.samples, circuit.proposer)
+        return supports, (yield from self._frames.search(seeds))
+
+    def _move_to_failure(
+        self, growth: Growth, circuits: Iterator[InstanceCircuit], graph: Graph, typing: Typing
+    ) -> _Steps[bool]:
+        """Go on in the first of the instances in which the lemmas are not inductive; False if there is none."""
+        lemmas = [cube for cube in graph if cube is not None]
+        for circuit in circuits:
+            with suppress(*_FAILURES):
+                queries = self._open_queries(circuit, typing)
+                for cube in lemmas:
+                    queries.install(cube)
+                is_initial = not queries.find_initial([-queries.good]) and not any(map(queries.find_initial_example, lemmas))
+                if not is_initial or Supports(queries).close(lemmas) is None:
+                    growth.current = circuit
+                    return True
+            yield None
+        return False
+
+    def _write_lemmas(self, graph: Graph, typing: Typing, circuit: InstanceCircuit) -> Lemmas:
+        assert self._state is not None
+        formulas = {cube: self._state(cube) for cube in graph if cube is not None}
+        premises = {
+            target and formulas[target]: [formulas[one] if isinstance(one, Cube) else one for one in own]
+            for target, own in graph.items()
+        }
+        families = {}
+        with suppress(NotExplored):
+            instances = [circuit.sized.instance]
+            families = guess_facts_for_lemmas(instances, [*formulas.values()])
+            families |= guess_family_operator_facts(instances, typing.types)
+        return Lemmas(typing, premises, families=families)

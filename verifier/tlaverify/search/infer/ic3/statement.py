@@ -1,0 +1,135 @@
+r"""State a cube as a lemma: an implication with the names that the specification gives its own variables.
+
+Before: the cube ``<<x0, x1, x2>> \in vote /\ ~(<<x1, x2>> \in proposal)``
+After:  ``\A n \in Node, r \in Round, v \in Value : <<n, r, v>> \in vote => <<r, v>> \in proposal``
+"""
+
+import re
+from collections import Counter
+from collections.abc import Container, Sequence
+from typing import Final
+
+from tlaverify.induction.problem.formulas import list_bounds
+from tlaverify.induction.problem.fresh_names import choose_noun, is_keyword
+from tlaverify.kernel.binders import bind, exists, forall, fresh, fresh_like, instantiate
+from tlaverify.kernel.mentions import reached_subterms, variables_in
+from tlaverify.kernel.rewrite import conjuncts, map_children
+from tlaverify.kernel.shapes import build_implication
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Bound,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    disjunction,
+    is_builtin,
+    negation,
+    ref,
+)
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.ic3.vocabulary import Cube, Literal, Vocabulary
+
+_GENERATED: Final = "x"
+
+
+class Writer:
+    """``taken`` has the names that no bound variable may have, besides those of the module."""
+
+    def __init__(self, system: TransitionSystem, vocabulary: Vocabulary, taken: Container[str]) -> None:
+        self._system: Final = system
+        self._predicates: Final = vocabulary.predicates
+        self._taken: Final = taken
+        self._usual: Final[dict[Term, Counter[str]]] = {}
+        """The names of the specification's own variables over each set."""
+        bounds = (bound for action in system.actions for bound in action.parameters)
+        for bound in (*bounds, *list_bounds(reached_subterms([system.next], system.own))):
+            if bound.domain and (found := re.match(r"[a-z](?=[\d_]*\Z)", bound.symbol.name)):
+                self._usual.setdefault(unfold_head(bound.domain, system.own), Counter())[found[0]] += 1
+
+    def state(self, cube: Cube) -> Term:
+        symbols = self._name_variables(cube.sorts, used := set[str]())
+        given: list[Term] = []
+        shown: list[Term] = []
+        for literal in sorted(cube.literals, key=lambda one: (self._predicates[one.predicate].is_side, one)):
+            formula = self._state_literal(literal, symbols)
+            if is_builtin(formula, "~"):
+                shown.append(formula.args[0])
+            else:
+                given += (part for part in conjuncts(formula) if part not in given)
+        shown = [conjunction([part for part in conjuncts(one) if part not in given]) for one in shown]
+        _merge_orders(given, shown)
+        definitions = self._system.definitions
+        if any(variables_in(one, definitions) for one in shown):  # conditions on constants are premises then
+            sides = [one for one in shown if not variables_in(one, definitions)]
+            given += map(negation, sides)
+            shown = [one for one in shown if one not in sides]
+        if not shown and given:
+            last = max(reversed(given), key=lambda one: bool(variables_in(one, definitions)))
+            given.remove(last)
+            shown.append(negation(last))
+        bounds = sorted(map(Bound, symbols, cube.sorts), key=lambda b: cube.sorts.index(b.domain))
+        return forall(bounds, self._rename_inner(build_implication(given, disjunction(shown)), used))
+
+    def _state_literal(self, literal: Literal, symbols: Sequence[Symbol]) -> Term:
+        predicate = self._predicates[literal.predicate]
+        own = [symbols[variable] for variable in literal.variables]
+        if predicate.term is not None:
+            return predicate.apply(list(map(ref, own)))
+        hidden = [fresh(_GENERATED) for _ in predicate.hidden]
+        parts = [negation(self._state_literal(one, [*own, *hidden])) for one in predicate.clause]
+        bounds = []
+        for symbol, sort in zip(hidden, predicate.hidden, strict=True):
+            tests = (part for part in parts[:-1] if is_builtin(part, "\\in") and part.args[0] == ref(symbol))
+            test = next(tests, None)
+            bounds.append(Bound(symbol, test.args[1] if isinstance(test, Apply) else sort))
+            parts = [part for part in parts if part is not test]
+        return negation(exists(bounds, conjunction([one for part in parts for one in conjuncts(part)])))
+
+    def _choose_stem(self, sort: Term) -> str:
+        head = unfold_head(sort, self._system.own)
+        if head in self._usual:
+            return self._usual[head].most_common(1)[0][0]
+        is_number = isinstance(head, Apply) and head.op.name in ("Nat", "Int", "..", "\\")
+        return "i" if is_number else (choose_noun(sort)[:1].lower() or _GENERATED)
+
+    def _is_free(self, name: str, used: set[str]) -> bool:
+        return not (name in used or name in self._taken or name in self._system.module.scope.names or is_keyword(name))
+
+    def _take_name(self, stem: str, used: set[str], is_numbered: bool) -> str:
+        number = int(is_numbered)
+        while not self._is_free(name := f"{stem}{number or ''}", used):
+            number += 1
+        used.add(name)
+        return name
+
+    def _name_variables(self, sorts: Sequence[Term], used: set[str]) -> list[Symbol]:
+        stems = list(map(self._choose_stem, sorts))
+        return [fresh(self._take_name(stem, used, stems.count(stem) > 1)) for stem in stems]
+
+    def _rename_inner(self, term: Term, used: set[str]) -> Term:
+        """No inner variable may hide an outer one."""
+        if not isinstance(term, Bind):
+            return map_children(term, lambda part: self._rename_inner(part, used))
+        inner = set(used)
+        bounds = []
+        for bound in term.bounds:
+            stem = bound.symbol.name
+            if re.fullmatch(rf"{_GENERATED}(\W?\d+)?", stem) or not stem.isidentifier():
+                stem = self._choose_stem(bound.domain) if bound.domain and not bound.domain.free else "a"
+            domain = bound.domain and self._rename_inner(bound.domain, used)
+            bounds.append(Bound(fresh_like(bound.symbol, self._take_name(stem, inner, False)), domain))
+        body = instantiate(term, [ref(bound.symbol) for bound in bounds])
+        return bind(term.binder, bounds, self._rename_inner(body, inner))
+
+
+def _merge_orders(given: list[Term], shown: list[Term]) -> None:
+    """``i < j`` for the premise ``i <= j`` with the conclusion ``i = j``."""
+    for place, premise in enumerate(given):
+        if is_builtin(premise, "<="):
+            equations = [builtin("=", *premise.args), builtin("=", *reversed(premise.args))]
+            if any(one in shown for one in equations):
+                given[place] = builtin("<", *premise.args)
+                shown[:] = (one for one in shown if one not in equations)

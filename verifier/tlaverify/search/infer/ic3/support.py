@@ -1,0 +1,53 @@
+"""Which lemmas each lemma needs for its consecution, and a small set of lemmas that suffices for the claim."""
+
+from collections.abc import Collection, Generator, Sequence
+from typing import Final
+
+from tlaverify.search.infer.ic3.queries import Entry, Premise, Queries
+from tlaverify.search.infer.ic3.vocabulary import Cube
+
+type Graph = dict[Cube | None, list[Premise]]
+"""The premises of each lemma, and of the claim (None), which comes first."""
+
+
+class Supports:
+    """Remembers the last unsat core for each lemma, which mostly answers the next question, too."""
+
+    def __init__(self, queries: Queries) -> None:
+        self.queries: Final = queries
+        self._cores: Final[dict[Cube | None, set[Premise]]] = {}
+
+    def find(self, target: Cube | None, lemmas: Collection[Cube]) -> set[Premise] | None:
+        """Premises with which each step preserves the target; None if these lemmas do not suffice."""
+        known = self._cores.get(target)
+        if known is None or not all(one in lemmas for one in known if isinstance(one, Cube)):
+            found = self.queries.find_entry(target, lemmas)
+            if isinstance(found, Entry):
+                return None
+            known = self._cores[target] = found
+        return known
+
+    def close(self, lemmas: Sequence[Cube]) -> Graph | None:
+        """The lemmas on which the claim rests; None if one of them is not preserved."""
+        allowed = dict.fromkeys(lemmas)
+        graph: Graph = {}
+        todo: list[Cube | None] = [None]
+        for target in todo:  # grows during the iteration
+            if (core := self.find(target, allowed)) is None:
+                return None
+            graph[target] = [one for one in (*self.queries.proved, *lemmas) if one in core and one != target]
+            todo += (one for one in graph[target] if isinstance(one, Cube) and one not in todo)
+        return graph
+
+    def minimise(self, lemmas: Sequence[Cube]) -> Generator[None, None, Graph | None]:
+        """Drop the dearest lemmas first, and then the needless premises.  None if the lemmas do not suffice."""
+        allowed = sorted(lemmas, key=self.queries.literals.vocabulary.compute_cost)
+        if (graph := self.close(allowed)) is None:
+            return None
+        for cube in allowed[::-1]:
+            rest = [other for other in allowed if other != cube]
+            if (smaller := self.close(rest) if cube in graph else graph) is not None:
+                allowed = rest
+                graph = smaller
+            yield
+        return graph

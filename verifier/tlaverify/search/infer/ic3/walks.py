@@ -1,0 +1,290 @@
+"""Random walks on the circuit, a thousand at once.  They need no list of states or constants.
+
+Each round goes on from states in which a rare pair of latches is true, so that the walks get deep.
+Source: N. Lipovetzky and H. Geffner, "Width and serialization of classical planning problems", ECAI 2012.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import product
+from random import Random
+from typing import Final, NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from tlaverify.encodings.finite.circuit import TRUE, Lit
+from tlaverify.kernel.meter import Operation, charge
+from tlaverify.search.infer.ic3.clauses import ClauseSolver, GaveUp
+from tlaverify.search.infer.ic3.gates import (
+    WORD,
+    Program,
+    Words,
+    charge_words,
+    list_allowed,
+    pack_states,
+    to_vectors,
+    to_words,
+    unpack_states,
+)
+from tlaverify.search.infer.ic3.machine import Machine
+
+_WALKS: Final = 1_024
+_ROUNDS: Final = 20
+_IDLE_ROUNDS: Final = 2
+_SWEEPS: Final = 4
+"""In a sweep, each walk may take each action once."""
+_SNAPSHOTS: Final = 6
+_KEPT_PER_ROUND: Final = 2_048
+_INITIAL_STATES: Final = 64
+_FEATURES: Final = 384
+"""The pairs of so many latches are counted.  Symmetric latches stand in for the others."""
+
+type Bits = NDArray[np.uint8]
+
+
+class Step(NamedTuple):
+    """A ground action by its index, and those of its inputs that are true."""
+
+    action: int
+    inputs: frozenset[Lit]
+
+
+class Path(NamedTuple):
+    """A behaviour of the circuit, from the latches that are true at first."""
+
+    start: frozenset[Lit]
+    steps: tuple[Step, ...]
+
+
+class Move(NamedTuple):
+    """An action that some walks have taken, with a bit for each walk."""
+
+    action: int
+    taken: int
+    inputs: Sequence[int]
+
+
+class _ActionPrograms(NamedTuple):
+    allowed: Program
+    guards: Program
+    changes: Program
+
+
+class Walker:
+    """Takes steps in many states at once.  The states are a vector for each latch, and all ones for TRUE."""
+
+    def __init__(self, machine: Machine, chance: Random) -> None:
+        self.machine: Final = machine
+        self._chance: Final = chance
+        circuit = machine.circuit
+        self._programs: Final = [
+            _ActionPrograms(
+                Program(circuit, list_allowed(circuit, action.enabled, action.inputs) if action.inputs else []),
+                Program(circuit, [action.enabled, circuit.and_((action.possible, circuit.or_(action.escapes.values())))]),
+                Program(circuit, [*action.changes.values()]),
+            )
+            for action in machine.actions
+        ]
+        self.escape: tuple[int, Move] | None = None
+        """The first move of the last ``walk`` that has left the types, after so many other moves."""
+
+    def begin(self, states: Words) -> dict[int, int]:
+        ones = (1 << WORD * states.shape[1]) - 1
+        return {TRUE: ones, **dict(zip(self.machine.states.latches, to_vectors(states), strict=True))}
+
+    def apply(self, number: int, values: dict[int, int], taken: int) -> int:
+        """Take the action in these walks, with the inputs in ``values``.  Returns those that have changed."""
+        changed = 0
+        new = self._programs[number].changes.run(values)
+        for latch, vector in zip(self.machine.actions[number].changes, new, strict=True):
+            flipped = (values[latch] ^ vector) & taken
+            values[latch] ^= flipped
+            changed |= flipped
+        return changed
+
+    def test(self, number: int, values: dict[int, int]) -> list[int]:
+        """The walks in which the action is enabled, and those in which it escapes."""
+        return self._programs[number].guards.run(values)
+
+    def walk(self, values: dict[int, int], moves: list[Move], snapshots: int) -> Iterator[Words]:
+        """Yield the states at even intervals.  The moves so far are in the list."""
+        actions = self.machine.actions
+        ones = values[TRUE]
+        width = ones.bit_length()
+        draw = self._chance.getrandbits
+        # Each walk has its own favourite actions (Groce et al., "Swarm testing", 2012).
+        rates = {action: (draw(width), draw(width)) for action in dict.fromkeys(a.action for a in actions)}
+        order = [n for _ in range(_SWEEPS) for n in self._chance.sample(range(len(actions)), len(actions))]
+        self.escape = None
+        for part in range(snapshots):
+            work = 0
+            for number in order[part * len(order) // snapshots : (part + 1) * len(order) // snapshots]:
+                action = actions[number]
+                programs = self._programs[number]
+                allowed = programs.allowed.run(values)
+                for one, if_false, if_true in zip(action.inputs, allowed[::2], allowed[1::2], strict=True):
+                    values[one] = if_true & (draw(width) | if_false ^ ones)
+                enabled, escapes = programs.guards.run(values)
+                inputs = [values[one] for one in action.inputs]
+                if escapes and self.escape is None:
+                    self.escape = len(moves), Move(number, escapes, inputs)
+                work += programs.allowed.size + programs.guards.size + 8
+                if enabled:
+                    often, seldom = rates[action.action]
+                    enabled &= draw(width) & (often | draw(width)) & (seldom | draw(width) & draw(width))
+                    moves.append(Move(number, self.apply(number, values, enabled), inputs))
+                    work += 2 * programs.changes.size + 8
+            charge(Operation.SIMULATED_GATE, work)
+            yield to_words([values[latch] for latch in self.machine.states.latches], width)
+
+
+class Exploration:
+    """The distinct states of all rounds, each with the way to it.  Raises GaveUp if there is no initial state.
+
+    states  a row of latches for each, the initial ones first.
+    escape  a path whose last step leaves the types, if the walks have met one.  They end there.
+    """
+
+    def __init__(self, walker: Walker, chance: Random) -> None:
+        self._walker: Final = walker
+        self._chance: Final = chance
+        self._space: Final = walker.machine.states
+        self.states: Bits = np.zeros((0, len(self._space.latches)), np.uint8)
+        self.escape: Path | None = None
+        self._seen: Final[set[bytes]] = set()
+        self._origins: Final[list[tuple[int, int, int]]] = []
+        """For each state: its round or -1, the number of moves before it, and its walk."""
+        self._rounds: Final[list[tuple[list[int], list[Move]]]] = []
+        """The state from which each walk has begun, and the moves."""
+        initial = self._draw_initial()
+        self._keep(initial, [(-1, 0, 0)] * len(initial))
+        self._initial: Final = range(len(self.states))
+        self._rarity: Final = _Rarity(self._space.latches, self._space.maker.groups, chance)
+        self._rarity.count(self.states)
+        self._idle = 0
+
+    @property
+    def is_finished(self) -> bool:
+        return len(self._rounds) >= _ROUNDS or self._idle >= _IDLE_ROUNDS or self.escape is not None
+
+    def advance(self) -> None:
+        """Add a round."""
+        count = len(self.states)
+        number = len(self._rounds)
+        starts = self._rarity.choose_states(_WALKS // 2)
+        starts += self._chance.choices(self._initial, k=_WALKS // 8)
+        starts += self._chance.choices(range(count), k=_WALKS - len(starts))
+        moves: list[Move] = []
+        self._rounds.append((starts, moves))
+        found = []
+        origins: list[tuple[int, int, int]] = []
+        for snapshot in self._walker.walk(self._walker.begin(pack_states(self.states[starts])), moves, _SNAPSHOTS):
+            found.append(unpack_states(snapshot))
+            origins += product([number], [len(moves)], range(_WALKS))
+        if self._walker.escape is not None:
+            length, move = self._walker.escape
+            walk = move.taken.bit_length() - 1
+            start, steps = self._trace_back((number, length, walk))
+            self.escape = Path(start, (*steps, self._read_step(move, walk)))
+        self._keep(np.vstack(found), origins)
+        self._rarity.count(self.states[count:])
+        self._idle = self._idle + 1 if len(self.states) == count else 0
+
+    def _keep(self, states: Bits, origins: Sequence[tuple[int, int, int]]) -> None:
+        keys = np.packbits(states, axis=1)
+        width = keys.shape[1]
+        data = keys.tobytes()
+        new = {data[n * width : (n + 1) * width]: n for n in reversed(range(len(states)))}
+        kept = [key for key in new if key not in self._seen]
+        if len(kept) > _KEPT_PER_ROUND:
+            kept = self._chance.sample(kept, _KEPT_PER_ROUND)
+        self._seen.update(kept)
+        numbers = sorted(new[key] for key in kept)
+        self.states = np.vstack([self.states, states[numbers]])
+        self._origins.extend(origins[number] for number in numbers)
+        charge(Operation.SIMULATED_GATE, 3 * len(states))
+        charge_words(2 * states.size)
+
+    def _draw_initial(self) -> Bits:
+        """Each latch gets a random value, as far as Init and the assumptions allow."""
+        space = self._space
+        solver = ClauseSolver(space.circuit)
+        solver.require([space.init, *space.facts])
+        variables = list(map(solver.translate, space.latches))
+        if not solver.solve([]):
+            raise GaveUp
+        first = [variable if solver.is_true(variable) else -variable for variable in variables]
+        free = [variable for variable in first if solver.solve([-variable])]
+        rows = []
+        for _ in range(_INITIAL_STATES if free else 1):
+            wanted = [self._chance.choice((one, -one)) for one in self._chance.sample(free, len(free))]
+            while not solver.solve(wanted):
+                core = solver.read_core()
+                wanted.remove(next(one for one in reversed(wanted) if one in core))
+            rows.append(list(map(solver.is_true, variables)))
+        return np.array(rows, np.uint8)
+
+    def find_path(self, state: int) -> Path:
+        """The way to the state with this index."""
+        return self._trace_back(self._origins[state], state)
+
+    def _trace_back(self, origin: tuple[int, int, int], state: int = 0) -> Path:
+        steps: list[Step] = []
+        while origin[0] >= 0:
+            number, length, walk = origin
+            starts, moves = self._rounds[number]
+            steps[:0] = (self._read_step(move, walk) for move in moves[:length] if move.taken >> walk & 1)
+            state = starts[walk]
+            origin = self._origins[state]
+        start = (latch for latch, bit in zip(self._space.latches, self.states[state], strict=True) if bit)
+        return Path(frozenset(start), tuple(steps))
+
+    def _read_step(self, move: Move, walk: int) -> Step:
+        inputs = zip(self._walker.machine.actions[move.action].inputs, move.inputs, strict=True)
+        return Step(move.action, frozenset(one for one, vector in inputs if vector >> walk & 1))
+
+
+class _Rarity:
+    """Counts the states in which each pair of features is true.  A feature is a latch or its negation."""
+
+    def __init__(self, latches: Sequence[Lit], groups: Sequence[Sequence[Lit]], chance: Random) -> None:
+        grouped = {latch for group in groups for latch in group}
+        features = [(place, 0) for place in range(len(latches))]
+        features += [(place, 1) for place, latch in enumerate(latches) if latch not in grouped]
+        chosen = np.array(chance.sample(features, min(len(features), _FEATURES)), np.intp).reshape(-1, 2)
+        self._places: Final = chosen[:, 0]
+        self._flips: Final = chosen[:, 1].astype(np.uint8)
+        self._pairs: Final = np.triu_indices(len(chosen))
+        self._counts: Final = np.zeros(len(self._pairs[0]), np.int64)
+        self._witnesses: Final = np.zeros(len(self._counts), np.int64)
+        self._total = 0
+
+    def count(self, states: Bits) -> None:
+        """Add the states that follow the earlier ones."""
+        if not len(states):
+            return
+        columns = pack_states(states[:, self._places] ^ self._flips)
+        columns[:, -1] &= np.uint64((1 << (len(states) - 1) % WORD + 1) - 1)
+        start = 0
+        for number, column in enumerate(columns):
+            both = columns[number:] & column
+            counts = np.bitwise_count(both).sum(axis=1, dtype=np.int64)
+            self._counts[start : start + len(both)] += counts
+            # Only a pair that is still rare needs a state.
+            rare = np.flatnonzero((counts > 0) & (counts < WORD))
+            words = (both[rare] != 0).argmax(axis=1)
+            bits = both[rare, words]
+            lanes = np.bitwise_count(bits ^ (bits - np.uint64(1))).astype(np.int64) - 1
+            self._witnesses[start + rare] = self._total + WORD * words + lanes
+            start += len(both)
+        charge_words(len(self._counts) * columns.shape[1] * 2, 3 * len(columns))
+        self._total += len(states)
+
+    def choose_states(self, count: int) -> list[int]:
+        """States with the rarest pairs.  A pair that is chosen counts as less rare, or a dead end would stay."""
+        seen = np.flatnonzero(self._counts)
+        pairs = seen[np.argsort(self._counts[seen], kind="stable")[: 4 * count]]
+        self._counts[pairs] += 1 + self._counts[pairs] // 2
+        states = list(dict.fromkeys(self._witnesses[pairs].tolist()))[: count // 4] or [0]
+        charge_words(40 * len(seen))
+        return [states[n % len(states)] for n in range(count)]
