@@ -42,8 +42,12 @@ class Growth:
         sizes = self.current.sized.sizes
         wanted = self._chooser.measure(refuting or {})
         joined = sizes.resize({c: max(size, wanted.get(c, 0)) for c, size in sizes.constants})
+        # The table's counterexample need not be the smallest.
+        nearer = sizes.resize({c: size + (wanted.get(c, 0) > size) for c, size in sizes.constants})
+        order = sorted(sizes.constants, key=lambda pair: (-wanted.get(pair[0], 0), pair[1]))
+        single = (sizes.resize({c: size + 1}) for c, size in order)
         usual = sizes.resize({c: max(size, SIZES[-1]) for c, size in sizes.constants})
-        return self._open_all([joined, *self._chooser.list_larger(sizes), usual])
+        return self._open_all([nearer, *self._chooser.list_wider(sizes), *single, joined, usual])
 
     def _open_all(self, candidates: Iterable[Sizes]) -> Iterator[InstanceCircuit]:
         seen: set[Hashable] = {self.current.sized.key}

@@ -60,7 +60,8 @@ class Queries:
         for latch in states.latches:
             self._solver.translate(latch)
         facts = (-states.ground(fact).fails for fact in claim.facts)
-        self.good: Final = circuit.and_([states.ground(claim.goal).holds, *states.typed.values(), *facts])
+        self._typed: Final = circuit.and_([*states.typed.values(), *facts])
+        self.good: Final = circuit.and_([states.ground(claim.goal).holds, self._typed])
         self._is_fine: Final = circuit.and_([machine.prime(self.good), *map(machine.ground_step, claim.steps)])
         self._switches: Final[dict[Premise, Switch]] = {}
         self._premises: Final[dict[Switch, Premise]] = {}
@@ -157,6 +158,15 @@ class Queries:
         else:  # most cubes are asked about once
             solver.add_clauses([[-switch]])
         return found
+
+    def find_premises_of_types(self, lemmas: Collection[Cube]) -> set[Premise] | None:
+        """Those that keep the steps within the types, with the goal.  None if the types need not even that."""
+        machine = self.machine
+        breaks = machine.circuit.or_((machine.escapes, -machine.prime(self._typed)))
+        assumed = list(map(self._solver.translate, (machine.step, machine.takes_first, breaks, self._typed)))
+        if not self._solver.solve(assumed):
+            return None
+        return {*lemmas} if self._solver.solve([*assumed, *self._list_premises(lemmas)]) else self._read_premises()
 
     def _offer_entries(self, cube: Cube) -> tuple[Switch, dict[Switch, list[int]]]:
         instances = self.literals.list_instances(cube, True)

@@ -4,7 +4,7 @@ The search goes on where the table's counterexample lies, or else in the first l
 lemmas fail.  The lemmas of one instance are the seeds for the next.
 """
 
-from collections.abc import Callable, Container, Generator, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Container, Generator, Hashable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Final
 
@@ -27,7 +27,7 @@ from tlaverify.search.infer.ic3.circuits import Circuits, InstanceCircuit
 from tlaverify.search.infer.ic3.clauses import GaveUp
 from tlaverify.search.infer.ic3.frames import Frames, Reachable
 from tlaverify.search.infer.ic3.growth import Growth
-from tlaverify.search.infer.ic3.queries import Claim, Queries
+from tlaverify.search.infer.ic3.queries import Claim, Premise, Queries
 from tlaverify.search.infer.ic3.replay import find_untyped, replay_path, shorten_path
 from tlaverify.search.infer.ic3.statement import Writer
 from tlaverify.search.infer.ic3.support import Graph, Supports
@@ -68,7 +68,7 @@ class Ic3Engine:
         self._refuting: Mapping[Symbol, Value] | None = None
         self._size = "a first instance"
         self._frames: Frames | None = None
-        self._state: Callable[[Cube], Term] | None = None
+        self._writer: Writer | None = None
         self._last: list[Term] = []
         self._steps: Final = self._search()
 
@@ -80,9 +80,9 @@ class Ic3Engine:
 
     def list_useful_lemmas(self) -> list[Term]:
         """Those that have sufficed in the last instance, or else the cheapest that are inductive in this one."""
-        if self._last or self._frames is None or self._state is None:
+        if self._last or self._frames is None or self._writer is None:
             return self._last
-        return [self._state(cube) for cube in self._frames.list_useful()]
+        return list(dict.fromkeys(self._writer.state_all(self._frames.list_useful()).values()))
 
     def advance(self, proved: Sequence[Term], seconds: float) -> Lemmas | Trace | Pause:
         self._proved = proved
@@ -150,14 +150,14 @@ class Ic3Engine:
 
     def _grow(self, growth: Growth, typing: Typing) -> _Steps[None]:
         blueprint = growth.circuits.blueprint
-        self._state = Writer(self._problem.system, blueprint.vocabulary, self._taken).state
+        self._writer = Writer(self._problem.system, blueprint.vocabulary, self._taken)
         seeds: list[Cube] = []
         for _ in range(_MAX_INSTANCES):
             supports, seeds = yield from self._solve(growth.current, typing, seeds)
             if (graph := (yield from supports.minimise(seeds))) is None:
                 return
-            lemmas = self._write_lemmas(graph, typing, growth.current)
-            self._last = [lemma for lemma in lemmas.premises if lemma is not None]
+            lemmas = self._write_lemmas(graph, typing, supports.queries)
+            self._last = [lemma for lemma in lemmas.formulas if lemma not in self._proved]
             if (yield from self._move_to_failure(growth, growth.list_small(), graph, typing)):
                 continue
             yield lemmas
@@ -201,16 +201,20 @@ class Ic3Engine:
             yield None
         return False
 
-    def _write_lemmas(self, graph: Graph, typing: Typing, circuit: InstanceCircuit) -> Lemmas:
-        assert self._state is not None
-        formulas = {cube: self._state(cube) for cube in graph if cube is not None}
-        premises = {
-            target and formulas[target]: [formulas[one] if isinstance(one, Cube) else one for one in own]
-            for target, own in graph.items()
-        }
+    def _write_lemmas(self, graph: Graph, typing: Typing, queries: Queries) -> Lemmas:
+        assert self._writer is not None
+        cubes = [cube for cube in graph if cube is not None]
+        formulas = self._writer.state_all(cubes)
+        rows: list[tuple[Term | None, Collection[Premise]]] = [(t and formulas[t], own) for t, own in graph.items()]
+        if (core := queries.find_premises_of_types(cubes)) is not None:
+            rows.append((typing.formula, [one for one in (*queries.proved, *cubes) if one in core]))
+        premises: dict[Term | None, list[Term]] = {}
+        for row, own in rows:
+            stated = (formulas[one] if isinstance(one, Cube) else one for one in own)
+            premises[row] = [one for one in dict.fromkeys([*premises.get(row, ()), *stated]) if one != row]
         families = {}
         with suppress(NotExplored):
-            instances = [circuit.sized.instance]
+            instances = [queries.machine.states.sized.instance]
             families = guess_facts_for_lemmas(instances, [*formulas.values()])
             families |= guess_family_operator_facts(instances, typing.types)
         return Lemmas(typing, premises, families=families)

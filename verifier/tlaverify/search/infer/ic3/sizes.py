@@ -92,10 +92,8 @@ class InstanceChooser:
         small = [number + 1 for number in (*named, *self._numerals) if number <= _LARGEST_NUMERAL]
         return max([self.least.numbers, *small]) + sizes.numbers - self.least.numbers
 
-    def list_larger(self, sizes: Sizes) -> Iterator[Sizes]:
-        """Each enlargement in one respect, that of the smallest set first."""
-        for constant, size in sorted(sizes.constants, key=lambda pair: pair[1]):
-            yield sizes.resize({constant: size + 1})
+    def list_wider(self, sizes: Sizes) -> Iterator[Sizes]:
+        """The same constants with one more number, and with longer sequences."""
         if self._has_numbers:
             yield replace(sizes, numbers=sizes.numbers + 1)
         if self._has_sequences:

@@ -6,7 +6,7 @@ After:  ``\A n \in Node, r \in Round, v \in Value : <<n, r, v>> \in vote => <<r,
 
 import re
 from collections import Counter
-from collections.abc import Container, Sequence
+from collections.abc import Container, Mapping, Sequence
 from typing import Final
 
 from tlaverify.induction.problem.formulas import list_bounds
@@ -30,9 +30,11 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.ic3.vocabulary import Cube, Literal, Vocabulary
+from tlaverify.search.infer.ic3.vocabulary import Cube, Literal, Role, Vocabulary
 
 _GENERATED: Final = "x"
+_FEW_LEMMAS: Final = 8
+"""More are grouped.  That is how people write them, and the table reads all actions again for each row."""
 
 
 class Writer:
@@ -49,11 +51,55 @@ class Writer:
             if bound.domain and (found := re.match(r"[a-z](?=[\d_]*\Z)", bound.symbol.name)):
                 self._usual.setdefault(unfold_head(bound.domain, system.own), Counter())[found[0]] += 1
 
-    def state(self, cube: Cube) -> Term:
-        symbols = self._name_variables(cube.sorts, used := set[str]())
+    def state_all(self, cubes: Sequence[Cube]) -> dict[Cube, Term]:
+        """The formula that states each cube.  Among many, those with a common premise share one."""
+        formulas: dict[Cube, Term] = {}
+        left = list(cubes)
+        while len(cubes) > _FEW_LEMMAS and left:
+            counts = Counter(predicate for cube in left for predicate in self._list_premises(cube))
+            if not counts or counts.most_common(1)[0][1] < 2:
+                break
+            premise = counts.most_common(1)[0][0]
+            group = [cube for cube in left if premise in self._list_premises(cube)]
+            formulas |= dict.fromkeys(group, self._state_group(premise, group))
+            left = [cube for cube in left if cube not in group]
+        return formulas | {cube: self._state(cube, cube.literals, {}, set()) for cube in left}
+
+    def _list_premises(self, cube: Cube) -> dict[int, Literal]:
+        """By their predicates, the literals that may head a group."""
+        found: dict[int, Literal] = {}
+        for literal in cube.literals if len(cube.literals) > 1 else ():
+            predicate = self._predicates[literal.predicate]
+            is_plain = predicate.role is Role.LATCH and len({*literal.variables}) == len(literal.variables)
+            if is_plain and predicate.term and not is_builtin(predicate.term, "~") and self._reads_state(predicate.term):
+                found.setdefault(literal.predicate, literal)
+        return found
+
+    def _reads_state(self, formula: Term) -> bool:
+        return bool(variables_in(formula, self._system.definitions))
+
+    def _state_group(self, premise: int, cubes: Sequence[Cube]) -> Term:
+        predicate = self._predicates[premise]
+        used: set[str] = set()
+        symbols = self._name_variables(predicate.sorts, used)
+        parts = []
+        for cube in cubes:
+            head = self._list_premises(cube)[premise]
+            rest = [literal for literal in cube.literals if literal != head]
+            parts.append(self._state(cube, rest, dict(zip(head.variables, symbols, strict=True)), set(used)))
+        body = builtin("=>", predicate.apply(list(map(ref, symbols))), conjunction(parts))
+        return forall(map(Bound, symbols, predicate.sorts), body)
+
+    def _state(self, cube: Cube, literals: Sequence[Literal], outer: Mapping[int, Symbol], used: set[str]) -> Term:
+        """That no values of the other variables satisfy these literals of the cube."""
+        inner = sorted({*range(len(cube.sorts))} - {*outer}, key=lambda v: (cube.sorts.index(cube.sorts[v]), v))
+        sorts = [cube.sorts[variable] for variable in inner]
+        own = self._name_variables(sorts, used)
+        named = {**outer, **dict(zip(inner, own, strict=True))}
+        symbols = [named[variable] for variable in range(len(cube.sorts))]
         given: list[Term] = []
         shown: list[Term] = []
-        for literal in sorted(cube.literals, key=lambda one: (self._predicates[one.predicate].is_side, one)):
+        for literal in sorted(literals, key=lambda one: (self._predicates[one.predicate].is_side, one)):
             formula = self._state_literal(literal, symbols)
             if is_builtin(formula, "~"):
                 shown.append(formula.args[0])
@@ -61,17 +107,15 @@ class Writer:
                 given += (part for part in conjuncts(formula) if part not in given)
         shown = [conjunction([part for part in conjuncts(one) if part not in given]) for one in shown]
         _merge_orders(given, shown)
-        definitions = self._system.definitions
-        if any(variables_in(one, definitions) for one in shown):  # conditions on constants are premises then
-            sides = [one for one in shown if not variables_in(one, definitions)]
-            given += map(negation, sides)
-            shown = [one for one in shown if one not in sides]
+        if any(map(self._reads_state, shown)):  # conditions on constants are premises then
+            given += (negation(one) for one in shown if not self._reads_state(one))
+            shown = list(filter(self._reads_state, shown))
         if not shown and given:
-            last = max(reversed(given), key=lambda one: bool(variables_in(one, definitions)))
+            last = max(reversed(given), key=self._reads_state)
             given.remove(last)
             shown.append(negation(last))
-        bounds = sorted(map(Bound, symbols, cube.sorts), key=lambda b: cube.sorts.index(b.domain))
-        return forall(bounds, self._rename_inner(build_implication(given, disjunction(shown)), used))
+        body = self._rename_inner(build_implication(given, disjunction(shown)), used)
+        return forall(map(Bound, own, sorts), body)
 
     def _state_literal(self, literal: Literal, symbols: Sequence[Symbol]) -> Term:
         predicate = self._predicates[literal.predicate]
