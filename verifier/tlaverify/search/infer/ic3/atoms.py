@@ -17,9 +17,12 @@ from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.ic3.cases import Case
 from tlaverify.search.infer.ic3.layout import Form, Layout
+from tlaverify.search.infer.ic3.numbers import add_number_atoms
 from tlaverify.search.infer.ic3.sorts import NAT, Sorts
 from tlaverify.search.infer.ic3.text_atoms import TextAtoms
 from tlaverify.search.infer.ic3.vocabulary import (
+    COMPARISON_COST,
+    PART_COST,
     PLAIN_COST,
     SIDE_COST,
     Cube,
@@ -29,16 +32,10 @@ from tlaverify.search.infer.ic3.vocabulary import (
     Vocabulary,
 )
 
-_COMPARISON_COST: Final = 110
 _TEXT_COST: Final = 115
 _QUANTIFIED_COST: Final = 130
-_PART_COST: Final = 30
-"""For each further comparison inside an atom.  A long formula often fits the samples by chance."""
 _COUNTER_COST: Final = 200
 """For ``counter = i``.  A comparison says as much, and generalises better."""
-_PIN_COST: Final = 300
-_PINNED: Final = range(17)
-"""No circuit has larger numbers, apart from those that a constant or a numeral names."""
 _MAX_WIDENED: Final = 400
 """For one quantifier.  The cheapest literals come first."""
 
@@ -54,15 +51,13 @@ def collect_atoms(
         text.read_case(case)
     parts = [part for layout in layouts for part in layout.walk()]
     vocabulary = Vocabulary(sorts)
-    numerals = numerals_in(system, [system.init, system.next, *goals])
-    limits = [*numerals, *(ref(c) for c in system.constants if not c.arity and _is_number(sorts, ref(c)))]
     _add_latches(vocabulary, parts)
-    _add_sides(vocabulary, system, numerals)
+    _add_sides(vocabulary, system)
     _add_equations(vocabulary, parts)
-    _add_comparisons(vocabulary, parts, list(text.numbers), limits)
+    add_number_atoms(vocabulary, parts, text, numerals_in(system, [system.init, system.next, *goals]))
     for formula in text.formulas:
         cost = _TEXT_COST if sorts.reads_state(formula) else SIDE_COST
-        vocabulary.add_atom(formula, cost + _PART_COST * max(0, _count_parts(formula, system) - 1))
+        vocabulary.add_atom(formula, cost + PART_COST * max(0, _count_parts(formula, system) - 1))
     _add_projections(vocabulary, parts)
     _add_widened(vocabulary, text.searches)
     return vocabulary
@@ -72,21 +67,17 @@ def _count_parts(formula: Term, system: TransitionSystem) -> int:
     return sum(is_builtin_of(term, ("\\in", "=", "<", "<=")) for term in reached_subterms([formula], system.own))
 
 
-def _is_number(sorts: Sorts, constant: Term) -> bool:
-    return sorts.is_fixed(constant) and sorts.is_number(builtin("{}", constant))
-
-
 def _list_value_sorts(sorts: Sorts, part: Layout) -> list[Term]:
     """The sorts whose elements a single value may be."""
-    variables = (p for p in part.patterns if isinstance(p, Apply) and p.op in sorts.of)
-    return [sorts.of[variable.op] for variable in variables] if part.form is Form.SCALAR else []
+    return sorts.list_variable_sorts(part.patterns) if part.form is Form.SCALAR else []
 
 
 def _add_latches(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
     sorts = vocabulary.sorts
     for part in parts:
         is_counter = not {NAT, builtin("Int")}.isdisjoint(_list_value_sorts(sorts, part))
-        is_constant = not variables_in(part.path, sorts.definitions)
+        # The value of a constant function mostly brings further variables into a lemma.
+        is_constant = not variables_in(part.path, sorts.definitions) and not part.path.free
         tests = part.list_tests()
         if part.patterns == (builtin("TRUE"), builtin("FALSE")) and part.form is Form.SCALAR and not part.exists:
             tests = [part.path]
@@ -95,76 +86,33 @@ def _add_latches(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
             vocabulary.add_atom(test, _COUNTER_COST if is_counter and pattern.free else cost, Role.LATCH)
 
 
-def _add_sides(vocabulary: Vocabulary, system: TransitionSystem, numerals: Sequence[Num]) -> None:
-    """What tells the elements of the sorts apart in an instance."""
+def _add_sides(vocabulary: Vocabulary, system: TransitionSystem) -> None:
+    """What tells the elements of the sorts apart in an instance, unless they are numbers."""
     sorts = vocabulary.sorts
     constants = [ref(c) for c in system.constants if not c.arity and sorts.is_fixed(ref(c))]
     for sort in sorts.used:
         vocabulary.add_distinct(sort)
     for sort in sorts.used:
         one = sorts.make_variable(sort)
-        members = set(sorts.list_members(sort))
+        members = set() if sorts.is_number(sort) else set(sorts.list_members(sort))
         sides = [builtin("=", one, c) for c in constants if members & {*sorts.list_members(builtin("{}", c))}]
         if base := sorts.find_member_sort(sort):
             sides.append(builtin("\\in", sorts.make_variable(base), one))
         for other in sorts.used:
-            two = sorts.make_variable(other)
-            are_numbers = sorts.is_number(sort) and sorts.is_number(other)
-            if are_numbers and sorts.are_comparable(sort, other):
-                sides.append(builtin("<=", one, two))
             if other != sort and not members.isdisjoint(sorts.list_members(other)):
-                if not are_numbers or sorts.are_comparable(sort, other):
-                    sides += builtin("=", one, two), builtin("\\in", one, other)
-        if sorts.is_number(sort):
-            sides += (builtin("=", one, numeral) for numeral in numerals)
+                sides += builtin("=", one, sorts.make_variable(other)), builtin("\\in", one, other)
         for side in sides:
             vocabulary.add_atom(side, SIDE_COST)
-        if sorts.is_number(sort):
-            for number in (builtin("-.", Num(1)), *map(Num, _PINNED)):
-                vocabulary.add_atom(builtin("=", one, number), _PIN_COST, Role.PIN)
-
-
-def _rename(sorts: Sorts, term: Term) -> Term:
-    """The term with new variables, so that an atom can relate it to itself."""
-    return substitute(term, {v: sorts.make_variable(sorts.of[v]) for v in free_variables(term)})
 
 
 def _add_equations(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
-    """Two values of one sort may be equal, and a set may contain another one, or such a value."""
+    """Two stored values of one sort may be equal."""
     sorts = vocabulary.sorts
     values = [(part.path, sort) for part in parts for sort in _list_value_sorts(sorts, part)]
     for number, (path, sort) in enumerate(values):
         for other, own in values[number:]:
             if own == sort and (other != path or path.free):
-                vocabulary.add_atom(builtin("=", path, _rename(sorts, other)), _COMPARISON_COST)
-
-
-def _add_comparisons(
-    vocabulary: Vocabulary, parts: Sequence[Layout], computed: Sequence[Term], limits: Sequence[Term]
-) -> None:
-    """Order the numbers of the state, and the offsets, counts and sums of the text, without naming values."""
-    sorts = vocabulary.sorts
-    stored = {p.path: s for p in parts for s in _list_value_sorts(sorts, p) if sorts.is_number(s)}
-    stored |= {builtin("Len", part.path): INDICES for part in parts if part.form is Form.SEQUENCE}
-    keys = (part.patterns for part in parts if part.form is not Form.SCALAR or not _list_value_sorts(sorts, part))
-    indexing = dict.fromkeys(sorts.of[v] for own in keys for pattern in own for v in free_variables(pattern))
-    for path, sort in stored.items():
-        others = [_rename(sorts, other) for other, own in stored.items() if sorts.are_comparable(sort, own)]
-        others += limits
-        others += (sorts.make_variable(s) for s in indexing if sorts.is_number(s) and sorts.are_comparable(s, sort))
-        for other in others:
-            _compare(vocabulary, path, other, _COMPARISON_COST)
-    measures = [t for t in computed if t.free <= sorts.of.keys() and sorts.reads_state(t)]
-    measures = [term for term in measures if not sorts.list_types(term) and not is_builtin(term, "Len")]
-    bounds = [term for term in computed if sorts.is_fixed(term)]
-    for measure in measures:
-        for other in (*stored, *measures, *limits, *bounds):
-            _compare(vocabulary, measure, _rename(sorts, other), _TEXT_COST + _PART_COST)
-
-
-def _compare(vocabulary: Vocabulary, one: Term, other: Term, cost: int) -> None:
-    for pair in permutations((one, other)) if one != other else ():
-        vocabulary.add_atom(builtin("<=", *pair), cost)
+                vocabulary.add_atom(builtin("=", path, sorts.rename(other)), COMPARISON_COST)
 
 
 def _add_projections(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
@@ -199,8 +147,8 @@ def _add_widened(vocabulary: Vocabulary, searches: Sequence[tuple[Apply, list[Te
             seen.add((cube, is_selection))
             for longer in islice(_extend(cube, atoms, is_selection), _MAX_WIDENED):
                 own = [vocabulary.predicates[literal.predicate].cost for literal in longer.literals]
-                parts = sum(_PART_COST + max(0, cost - PLAIN_COST) for cost in own)
-                vocabulary.add_clause(longer, [0], _QUANTIFIED_COST - _PART_COST + parts)
+                parts = sum(PART_COST + max(0, cost - PLAIN_COST) for cost in own)
+                vocabulary.add_clause(longer, [0], _QUANTIFIED_COST - PART_COST + parts)
 
 
 def _read_cube(vocabulary: Vocabulary, first: Symbol, conditions: Sequence[Term]) -> Cube | None:
@@ -208,7 +156,7 @@ def _read_cube(vocabulary: Vocabulary, first: Symbol, conditions: Sequence[Term]
     variables = list(dict.fromkeys([first, *(v for one in conditions for v in free_variables(one))]))
     literals = []
     for condition in conditions:
-        if (number := vocabulary.add_atom(condition, _QUANTIFIED_COST + _PART_COST)) is None:
+        if (number := vocabulary.add_atom(condition, _QUANTIFIED_COST + PART_COST)) is None:
             return None
         literals.append(Literal(number, tuple(map(variables.index, free_variables(condition)))))
     return Cube(tuple(vocabulary.sorts.of[variable] for variable in variables), tuple(literals))

@@ -17,7 +17,7 @@ _PROPAGATIONS_PER_CALL: Final = 3_000_000
 """Ctrl-C and the budget are handled between two calls."""
 _MAX_CALLS: Final = 20
 """One hard query must not use up the budget."""
-_CALL_OVERHEAD: Final = 300
+_CALL_OVERHEAD: Final = 800
 """In propagations."""
 
 type Switch = int

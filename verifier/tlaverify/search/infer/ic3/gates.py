@@ -167,7 +167,7 @@ class Layers:
 
 def charge_words(words: int, calls: int = 1) -> None:
     """Count operations on arrays.  Each group of calls has a fixed cost."""
-    charge(Operation.WORD, words + 5_000 * calls)
+    charge(Operation.WORD, words + 10_000 * calls)
 
 
 def pack_states(states: NDArray[np.uint8]) -> Words:

@@ -24,7 +24,7 @@ from tlaverify.models.states.symmetry import group_interchangeable
 from tlaverify.search.infer.ic3.blueprint import Blueprint, SizedInstance
 from tlaverify.search.infer.ic3.cases import Case
 from tlaverify.search.infer.ic3.gates import Substitution, list_cone, solve_inputs
-from tlaverify.search.infer.ic3.latches import Latches, state_at_most_one
+from tlaverify.search.infer.ic3.latches import Latches, StatePart, state_at_most_one
 
 _MAX_INSTANCES: Final = 1_300
 """Of one case.  The solver chooses the further parameters, but a random walk must guess them."""
@@ -56,6 +56,7 @@ class GroundAction(Struct, frozen=True):
 class StateSpace:
     """The states of an instance, without its steps.  Raises one of TOO_LARGE.
 
+    columns  the places of the latches of each unknown constant and variable.
     frozen  the latches of the unknown constants, which no step changes.
     facts   the assumptions, and what makes the latches a state.
     typed   for each variable, that it is in its type.
@@ -67,16 +68,23 @@ class StateSpace:
         self.grounder: Final = sized.grounder
         self.circuit: Final = sized.grounder.circuit
         self.maker: Final = self.make_latches()
-        self.parts: Final = {c: self.maker.make_part(blueprint.layouts[c]) for c in blueprint.chooser.unknown}
+        self.columns: Final[dict[Symbol, slice]] = {}
+        self.parts: Final = {constant: self._make_part(constant) for constant in blueprint.chooser.unknown}
         self.grounder.constants.update((constant, part.value) for constant, part in self.parts.items())
         self.frozen: Final = frozenset(self.maker.inputs)
-        self.parts.update((v, self.maker.make_part(blueprint.layouts[v])) for v in blueprint.types)
+        self.parts.update((variable, self._make_part(variable)) for variable in blueprint.types)
         self.latches: Final = self.maker.inputs
         self.now: Final = SymbolicFrame({v: self.parts[v].value for v in blueprint.types}, None)
         assumed = [-self.ground(formula).fails for formula in blueprint.system.assumed]
         self.facts: Final = [*self.maker.facts, *assumed]
         self.init: Final = self.ground(blueprint.system.init).holds
         self.typed: Final = {v: -self.ground(self.state_type(v)).fails for v in blueprint.types}
+
+    def _make_part(self, symbol: Symbol) -> StatePart:
+        start = len(self.maker.inputs)
+        part = self.maker.make_part(self.blueprint.layouts[symbol])
+        self.columns[symbol] = slice(start, len(self.maker.inputs))
+        return part
 
     def make_latches(self) -> Latches:
         return Latches(self.grounder, lambda v: self.sized.list_members(self.blueprint.sorts.of[v]))

@@ -166,7 +166,9 @@ class Proposer:
         binding = [n for n, one in enumerate(literals) if predicates[one.predicate].role is not Role.DISTINCT]
         for number in binding:
             for place, variable in enumerate(literals[number].variables):
-                if sum(literals[other].variables.count(variable) for other in binding) < 2:
+                # With more variables than values, a cube can be false for lack of room.
+                has_room = sorts.count(sorts[variable]) < len(self._literals.members[sorts[variable]])
+                if not has_room or sum(literals[other].variables.count(variable) for other in binding) < 2:
                     continue
                 predicate, old = literals[number]
                 changed = [*literals]

@@ -108,7 +108,7 @@ class Samples:
     def add(self, state: Sequence[Lit]) -> None:
         """Add a reachable state that the walks have missed, and some that follow it."""
         start = pack_states(np.array([[lit > 0 for lit in state]], np.uint8))
-        found = np.hstack([start, *self._walker.walk(self._walker.begin(start), [], 7)])
+        found = np.hstack([start, *self._walker.walk(self._walker.begin(start), [])])
         if len(self._blocks) > 1:
             found = np.hstack([self._blocks.pop().latches, found])
             self._tested.update(dict.fromkeys(self._tested, 1))

@@ -4,15 +4,14 @@ A *pattern* is a term with sorted variables.  The patterns of ``[type : {"2a"}, 
 are ``[type |-> "2a", bal |-> b]`` and ``None``.  Their instances cover the set, and may exceed it.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import product
 from math import prod
 from typing import Final
 
 from tlaverify.encodings.finite.symbolic import TooLarge
-from tlaverify.induction.problem.formulas import list_constants
 from tlaverify.induction.problem.types import INDICES
-from tlaverify.kernel.binders import fresh, open_bind
+from tlaverify.kernel.binders import free_variables, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, substitute
 from tlaverify.kernel.sequent import Definitions
@@ -70,9 +69,13 @@ class Sorts:
         members = self.list_members(sort)
         return bool(members) and all(isinstance(member, int) for member in members)
 
-    def are_comparable(self, one: Term, other: Term) -> bool:
-        """Whether two sorts of numbers count the same things, as ``0..Max`` and ``1..Max`` do."""
-        return {*list_constants(one, self.definitions)} == {*list_constants(other, self.definitions)}
+    def rename(self, term: Term) -> Term:
+        """The term with new variables, so that an atom can relate it to itself."""
+        return substitute(term, {v: self.make_variable(self.of[v]) for v in free_variables(term)})
+
+    def list_variable_sorts(self, patterns: Iterable[Term]) -> list[Term]:
+        """The sorts of the patterns that are just a variable."""
+        return [self.of[one.op] for one in patterns if isinstance(one, Apply) and one.op in self.of]
 
     def find_member_sort(self, family: Term) -> Term | None:
         """For a sort of sets, such as the quorums, a sort that has the elements of those sets."""
@@ -192,8 +195,12 @@ class Sorts:
             return head.args[-1]
         if is_builtin_of(head, ("RECSET", "\\X")):
             return list_fields(head).get(key)
-        partial = self.match_partial(head)
-        return partial[1] if partial else None
+        if partial := self.match_partial(head):
+            return partial[1]
+        # A set of records may be given by its elements, as in {Request(c) : c \in Clock}.
+        records = (unfold_head(pattern, self.definitions) for pattern in self.list_patterns(head))
+        fields = (list_fields(record).get(key) for record in records if is_builtin_of(record, ("REC", "<<>>")))
+        return next(iter(self.list_variable_sorts(filter(None, fields))), None)
 
 
 def list_fields(structure: Apply) -> dict[Term, Term]:

@@ -31,6 +31,7 @@ from tlaverify.kernel.term import (
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.ic3.vocabulary import Cube, Literal, Role, Vocabulary
+from tlaverify.search.shortening.simplify import negate
 
 _GENERATED: Final = "x"
 _FEW_LEMMAS: Final = 8
@@ -108,12 +109,12 @@ class Writer:
         shown = [conjunction([part for part in conjuncts(one) if part not in given]) for one in shown]
         _merge_orders(given, shown)
         if any(map(self._reads_state, shown)):  # conditions on constants are premises then
-            given += (negation(one) for one in shown if not self._reads_state(one))
+            given += (negate(one) for one in shown if not self._reads_state(one))
             shown = list(filter(self._reads_state, shown))
         if not shown and given:
             last = max(reversed(given), key=self._reads_state)
             given.remove(last)
-            shown.append(negation(last))
+            shown.append(negate(last))
         body = self._rename_inner(build_implication(given, disjunction(shown)), used)
         return forall(map(Bound, own, sorts), body)
 
@@ -123,7 +124,7 @@ class Writer:
         if predicate.term is not None:
             return predicate.apply(list(map(ref, own)))
         hidden = [fresh(_GENERATED) for _ in predicate.hidden]
-        parts = [negation(self._state_literal(one, [*own, *hidden])) for one in predicate.clause]
+        parts = [negate(self._state_literal(one, [*own, *hidden])) for one in predicate.clause]
         bounds = []
         for symbol, sort in zip(hidden, predicate.hidden, strict=True):
             tests = (part for part in parts[:-1] if is_builtin(part, "\\in") and part.args[0] == ref(symbol))

@@ -45,7 +45,8 @@ class TextAtoms:
     formulas  state predicates.
     searches  for each quantifier over one plain variable: the variable, and the conditions on a witness.
               The witness of a universal quantifier violates it.
-    numbers   the terms that are compared, or computed for an assignment.
+    numbers   the terms that are ordered, or computed with arithmetic.
+    related   the pairs of terms that are compared, or of which one is assigned to the other.
     """
 
     def __init__(self, sorts: Sorts) -> None:
@@ -55,6 +56,7 @@ class TextAtoms:
         self.formulas: Final[dict[Term, None]] = {}
         self.searches: Final[list[tuple[Apply, list[Term]]]] = []
         self.numbers: Final[dict[Term, None]] = {}
+        self.related: Final[dict[tuple[Term, ...], None]] = {}
 
     def read_case(self, case: Case) -> None:
         for values in self._sorts.list_bindings(case.parameters):
@@ -88,6 +90,8 @@ class TextAtoms:
         if is_claim and is_builtin_of(head, ("\\in", "\\subseteq")):  # a type
             return
         is_action = mentions_next(head, self._definitions)
+        if head is not formula and not is_action:
+            head = self._fold(head)
         is_claim = is_claim and (is_universal(head) or is_builtin(head, "/\\"))
         is_compound = is_builtin_of(head, _CONNECTIVES)
         if not is_action and not is_claim and (not is_compound or head is not formula):
@@ -100,6 +104,7 @@ class TextAtoms:
         elif is_builtin(head, "=") and is_builtin(head.args[0], "'") and is_variable(head.args[0].args[0]):
             self._read_assignment(head.args[0].args[0], head.args[1])
         elif is_builtin_of(head, ("<", "<=", "=")) and not is_action:
+            self.related[head.args] = None
             for side in head.args:
                 if not is_builtin(head, "=") or self._is_computed(side):
                     self.numbers[side] = None
@@ -157,6 +162,7 @@ class TextAtoms:
                 self._read_assignment(substitute(entry, values), substitute(body, values))
         elif self._is_computed(value):
             self.numbers[value] = None
+        self.related[path, value] = None
         if self._is_computed(value) or self._sorts.list_types(value):
             self.formulas[builtin("=", path, value)] = None
 

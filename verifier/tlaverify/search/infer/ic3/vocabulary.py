@@ -18,6 +18,9 @@ from tlaverify.kernel.term import Symbol, Term, builtin, is_builtin, negation, r
 from tlaverify.search.infer.ic3.sorts import Sorts
 
 PLAIN_COST: Final = 100
+COMPARISON_COST: Final = 110
+PART_COST: Final = 30
+"""For each further comparison or operation inside an atom.  A long formula often fits the samples by chance."""
 SIDE_COST: Final = 50
 """A condition on the constants narrows a lemma, but says nothing about the state."""
 VARIABLE_COST: Final = 20

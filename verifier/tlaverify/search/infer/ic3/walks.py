@@ -5,7 +5,7 @@ Source: N. Lipovetzky and H. Geffner, "Width and serialization of classical plan
 """
 
 from collections.abc import Iterator, Sequence
-from itertools import product
+from itertools import pairwise, product
 from random import Random
 from typing import Final, NamedTuple
 
@@ -17,6 +17,7 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.search.infer.ic3.clauses import ClauseSolver, GaveUp
 from tlaverify.search.infer.ic3.gates import (
     WORD,
+    Layers,
     Program,
     Words,
     charge_words,
@@ -31,9 +32,11 @@ from tlaverify.search.infer.ic3.machine import Machine
 _WALKS: Final = 1_024
 _ROUNDS: Final = 20
 _IDLE_ROUNDS: Final = 2
-_SWEEPS: Final = 4
-"""In a sweep, each walk may take each action once."""
-_SNAPSHOTS: Final = 6
+_SWEEPS: Final = range(4, 25)
+"""In a sweep, each walk may take each action once.  A round has more of them if the actions are few."""
+_ACTIONS_PER_ROUND: Final = 1_200
+_SNAPSHOTS: Final = (0, 1, 2, 4, 8, 12, 18, 24)
+"""When the states are recorded, in parts of a round.  Where sets only grow, the early ones differ most."""
 _KEPT_PER_ROUND: Final = 2_048
 _INITIAL_STATES: Final = 64
 _FEATURES: Final = 384
@@ -106,19 +109,20 @@ class Walker:
         """The walks in which the action is enabled, and those in which it escapes."""
         return self._programs[number].guards.run(values)
 
-    def walk(self, values: dict[int, int], moves: list[Move], snapshots: int) -> Iterator[Words]:
-        """Yield the states at even intervals.  The moves so far are in the list."""
+    def walk(self, values: dict[int, int], moves: list[Move]) -> Iterator[Words]:
+        """Yield the states at intervals.  The moves so far are in the list."""
         actions = self.machine.actions
         ones = values[TRUE]
         width = ones.bit_length()
         draw = self._chance.getrandbits
         # Each walk has its own favourite actions (Groce et al., "Swarm testing", 2012).
         rates = {action: (draw(width), draw(width)) for action in dict.fromkeys(a.action for a in actions)}
-        order = [n for _ in range(_SWEEPS) for n in self._chance.sample(range(len(actions)), len(actions))]
+        sweeps = min(_SWEEPS[-1], max(_SWEEPS[0], _ACTIONS_PER_ROUND // max(1, len(actions))))
+        order = [n for _ in range(sweeps) for n in self._chance.sample(range(len(actions)), len(actions))]
         self.escape = None
-        for part in range(snapshots):
+        for start, end in pairwise(len(order) * part // _SNAPSHOTS[-1] for part in _SNAPSHOTS):
             work = 0
-            for number in order[part * len(order) // snapshots : (part + 1) * len(order) // snapshots]:
+            for number in order[start:end]:
                 action = actions[number]
                 programs = self._programs[number]
                 allowed = programs.allowed.run(values)
@@ -156,7 +160,7 @@ class Exploration:
         """For each state: its round or -1, the number of moves before it, and its walk."""
         self._rounds: Final[list[tuple[list[int], list[Move]]]] = []
         """The state from which each walk has begun, and the moves."""
-        initial = self._draw_initial()
+        initial = self._recombine(self._draw_initial())
         self._keep(initial, [(-1, 0, 0)] * len(initial))
         self._initial: Final = range(len(self.states))
         self._rarity: Final = _Rarity(self._space.latches, self._space.maker.groups, chance)
@@ -172,13 +176,13 @@ class Exploration:
         count = len(self.states)
         number = len(self._rounds)
         starts = self._rarity.choose_states(_WALKS // 2)
-        starts += self._chance.choices(self._initial, k=_WALKS // 8)
+        starts += self._chance.choices(self._initial, k=_WALKS // 4)
         starts += self._chance.choices(range(count), k=_WALKS - len(starts))
         moves: list[Move] = []
         self._rounds.append((starts, moves))
         found = []
         origins: list[tuple[int, int, int]] = []
-        for snapshot in self._walker.walk(self._walker.begin(pack_states(self.states[starts])), moves, _SNAPSHOTS):
+        for snapshot in self._walker.walk(self._walker.begin(pack_states(self.states[starts])), moves):
             found.append(unpack_states(snapshot))
             origins += product([number], [len(moves)], range(_WALKS))
         if self._walker.escape is not None:
@@ -223,6 +227,15 @@ class Exploration:
                 wanted.remove(next(one for one in reversed(wanted) if one in core))
             rows.append(list(map(solver.is_true, variables)))
         return np.array(rows, np.uint8)
+
+    def _recombine(self, drawn: Bits) -> Bits:
+        """More initial states, which take each constant and variable from another one of those drawn."""
+        space = self._space
+        mixed = np.zeros((2 * _WALKS, drawn.shape[1]), np.uint8)
+        for own in space.columns.values():
+            mixed[:, own] = drawn[self._chance.choices(range(len(drawn)), k=len(mixed)), own]
+        test = Layers(space.circuit, space.latches, [space.circuit.and_([space.init, *space.facts])])
+        return np.vstack([drawn, mixed[np.flatnonzero(unpack_states(test.run(pack_states(mixed))))]])
 
     def find_path(self, state: int) -> Path:
         """The way to the state with this index."""

@@ -1,0 +1,111 @@
+"""Atoms that order numbers without naming their values: stored ones, and the offsets, counts and sums of the text.
+
+Only numbers of one *kind* are compared.  A ticket and the number of a process are both integers, but a lemma
+that relates them holds by accident.  Two kinds merge where the text compares them, or assigns one to the other.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import combinations, permutations
+from typing import Final
+
+from tlaverify.induction.problem.formulas import list_constants
+from tlaverify.induction.problem.types import INDICES
+from tlaverify.kernel.binders import free_variables
+from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.shapes import is_declared
+from tlaverify.kernel.term import Apply, Num, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.ic3.layout import Form, Layout
+from tlaverify.search.infer.ic3.sorts import Sorts
+from tlaverify.search.infer.ic3.text_atoms import TextAtoms
+from tlaverify.search.infer.ic3.vocabulary import COMPARISON_COST, PART_COST, SIDE_COST, Role, Vocabulary
+
+_PIN_COST: Final = 300
+_PINNED: Final = (builtin("-.", Num(1)), *map(Num, range(17)))
+"""No circuit has larger numbers, apart from those that a constant or a numeral names."""
+
+
+class NumberKinds:
+    """A kind is a class of sorts, numeric constants, and operators such as Cardinality."""
+
+    def __init__(self, sorts: Sorts, text: TextAtoms) -> None:
+        self._sorts: Final = sorts
+        self._parents: Final[dict[Term, Term]] = {}
+        numeric = [sort for sort in sorts.used if sort != INDICES and sorts.is_number(sort)]
+        for pair in combinations(numeric, 2):  # such as 0..Max and 1..Max, or Nat and Int
+            one, other = ({*list_constants(sort, sorts.definitions)} for sort in pair)
+            if one == other:
+                self._merge(pair)
+        for sides in text.related:
+            self._merge([source for side in sides for source in self._list_sources(side)])
+        for entry in (term for formula in text.formulas for term in subterms(formula) if is_builtin(term, "APPLY")):
+            keys = (key for type_ in sorts.list_types(entry.args[0]) for key in sorts.list_keys(type_))
+            if not is_builtin(entry.args[1], "<<>>"):
+                self._merge([source for term in (entry.args[1], *keys) for source in self._list_sources(term)])
+
+    def _find_root(self, source: Term) -> Term:
+        while source in self._parents:
+            source = self._parents[source]
+        return source
+
+    def _merge(self, sources: Sequence[Term]) -> None:
+        roots = list(dict.fromkeys(map(self._find_root, sources)))
+        self._parents.update((root, roots[0]) for root in roots[1:])
+
+    def _list_sources(self, term: Term) -> Iterator[Term]:
+        """What gives a number its kind; nothing for a numeral, or for a value that is no number."""
+        sorts = self._sorts
+        head = unfold_head(term, sorts.definitions)
+        if types := sorts.list_types(head):
+            patterns = (pattern for type_ in types for pattern in sorts.list_patterns(type_))
+            yield from filter(sorts.is_number, sorts.list_variable_sorts(patterns))
+        elif is_builtin(head, "Len"):
+            yield INDICES
+        elif is_builtin_of(head, ("+", "-", "*", "\\div", "%", "IF")):
+            for part in head.args[1:] if is_builtin(head, "IF") else head.args:
+                yield from self._list_sources(part)
+        elif is_declared(head):
+            yield from [head] if sorts.is_number(builtin("{}", head)) else []
+        elif isinstance(term, Apply) and term.op in sorts.definitions and term.args:
+            yield Apply(term.op, tuple(Num(0) for _ in term.args))
+
+    def are_comparable(self, one: Term, other: Term) -> bool:
+        kinds = set(map(self._find_root, self._list_sources(one)))
+        return not kinds.isdisjoint(map(self._find_root, self._list_sources(other)))
+
+
+def add_number_atoms(vocabulary: Vocabulary, parts: Sequence[Layout], text: TextAtoms, numerals: Sequence[Num]) -> None:
+    sorts = vocabulary.sorts
+    kinds = NumberKinds(sorts, text)
+    numeric = list(filter(sorts.is_number, sorts.used))
+    computed = [term for term in text.numbers if term.free <= sorts.of.keys() and not sorts.list_types(term)]
+    limits = [term for term in computed if sorts.is_fixed(term) and not isinstance(term, Num)]
+    for sort in numeric:
+        one = sorts.make_variable(sort)
+        for other in (*map(sorts.make_variable, numeric), *limits):
+            if kinds.are_comparable(one, other):
+                vocabulary.add_atom(builtin("<=", one, other), SIDE_COST)
+                vocabulary.add_atom(builtin("=", one, other), SIDE_COST)
+        for numeral in numerals:
+            vocabulary.add_atom(builtin("=", one, numeral), SIDE_COST + PART_COST)
+        for pin in _PINNED:
+            vocabulary.add_atom(builtin("=", one, pin), _PIN_COST, Role.PIN)
+
+    scalars = [part for part in parts if part.form is Form.SCALAR]
+    stored = [part.path for part in scalars if any(map(sorts.is_number, sorts.list_variable_sorts(part.patterns)))]
+    stored += (builtin("Len", part.path) for part in parts if part.form is Form.SEQUENCE)
+    # A stored number is compared with a variable only if such variables select a message or an entry.
+    keys = (pattern for part in parts if part.path not in stored for pattern in part.patterns)
+    selecting = {sorts.of[variable] for key in keys for variable in free_variables(key)}
+    variables = [sorts.make_variable(sort) for sort in numeric if sort in selecting]
+    measures = [term for term in computed if sorts.reads_state(term) and not is_builtin(term, "Len")]
+    for term in (*stored, *measures):
+        others = [sorts.rename(other) for other in (*stored, *measures, *limits, *variables)]
+        for other in (*(other for other in others if kinds.are_comparable(term, other)), *numerals):
+            offsets = sum(_is_computed(side) for side in (term, other))
+            for pair in permutations((term, other)) if term != other else ():
+                vocabulary.add_atom(builtin("<=", *pair), COMPARISON_COST + PART_COST * offsets)
+
+
+def _is_computed(term: Term) -> bool:
+    return any(children(term)) and not is_builtin_of(term, ("APPLY", "Len"))
