@@ -1,7 +1,6 @@
 """The one loop that enters proposals in the graph, proves their cells, and decides."""
 
 from collections.abc import Callable, Sequence
-from contextlib import closing
 from functools import partial
 
 from tlaverify.induction.engine.turns import Cost
@@ -21,28 +20,27 @@ from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.invariance.checked import check_module
 from tlaverify.search.invariance.outcome import Synthesised, is_open
 from tlaverify.search.invariance.proof import GraphView, InvariantProof
-from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
+from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals, Wait
 from tlaverify.search.proof_search.open_steps import prove_open_steps
 
 
-def decide_proposals(model: GraphView, source: Proposals[object]) -> Synthesised | None:
-    """Answer the source's proposals until one proves its goal.  Returns None if the source ends before."""
-    with closing(source):  # a source may wait inside a ``with``
-        proposal = next(source, None)
-        while proposal is not None:
-            try:
-                feedback = _answer(model, proposal)
-            except (NotExplored, NotSearched) as error:  # the source may have another way
-                proposal = _resume(partial(source.throw, error))
-                continue
-            if feedback.result is not None and not is_open(feedback.result) and proposal.aim is not Aim.TABLE:
-                return feedback.result
-            proposal = _resume(partial(source.send, feedback))
-    return None
+def decide_proposals(model: GraphView, source: Proposals[object]) -> Synthesised | Wait | None:
+    """Answer the source's proposals until one proves its goal, or it waits.  Returns None if it ends."""
+    proposal = next(source, None)
+    while isinstance(proposal, Proposal):
+        try:
+            feedback = _answer(model, proposal)
+        except (NotExplored, NotSearched) as error:  # the source may have another way
+            proposal = _resume(partial(source.throw, error))
+            continue
+        if feedback.result is not None and not is_open(feedback.result) and proposal.aim is not Aim.TABLE:
+            return feedback.result
+        proposal = _resume(partial(source.send, feedback))
+    return proposal
 
 
-def _resume(tell: Callable[[], Proposal]) -> Proposal | None:
-    """The source's next proposal; None if it has ended."""
+def _resume(tell: Callable[[], Proposal | Wait]) -> Proposal | Wait | None:
+    """What the source yields next; None if it has ended."""
     try:
         return tell()
     except StopIteration:

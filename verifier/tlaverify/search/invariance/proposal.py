@@ -1,8 +1,10 @@
-"""What a source of lemmas says to the prover, and what it hears back.
+"""The one interface of all searches for lemmas: what they say to the prover, and what they hear back.
 
 A source is a generator.  It yields a ``Proposal``, and receives the ``Feedback`` unless the goal is proved::
 
     feedback = yield Proposal(problem, lemmas, Cost.WRITTEN)
+
+It yields ``Wait`` wherever other work may go first, and raises Violated if it finds a trace.
 """
 
 from collections.abc import Callable, Generator, Sequence
@@ -91,5 +93,11 @@ class Feedback(Struct, frozen=True):
         return replace(self.proposal, continues=self.proof)
 
 
-type Proposals[T] = Generator[Proposal, Feedback, T]
+class Wait(Struct, frozen=True):
+    """The next part of the source is expected to take ``cost`` nominal seconds.  It gets no feedback."""
+
+    cost: float
+
+
+type Proposals[T] = Generator[Proposal | Wait, Feedback, T]
 """A source, or a part of one that returns a T.  After a proof it is closed, and not resumed."""

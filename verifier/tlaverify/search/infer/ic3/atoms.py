@@ -5,14 +5,12 @@ comes ``\A n \in Q : Voted(n, b) \/ ~Left(n, b)``, which says that the quorum ca
 """
 
 from collections.abc import Iterator, Sequence
-from itertools import combinations, islice, permutations, product
+from itertools import combinations, islice, product
 from typing import Final
 
-from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.binders import free_variables
 from tlaverify.kernel.mentions import reached_subterms, variables_in
-from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import Apply, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Symbol, Term, builtin, is_builtin, is_builtin_of, negation, ref
 from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.ic3.cases import Case
@@ -60,6 +58,8 @@ def collect_atoms(
         vocabulary.add_atom(formula, cost + PART_COST * max(0, _count_parts(formula, system) - 1))
     _add_projections(vocabulary, parts)
     _add_widened(vocabulary, text.searches)
+    for sort in sorts.used:  # looking up a type may have added one
+        vocabulary.add_distinct(sort)
     return vocabulary
 
 
@@ -118,7 +118,7 @@ def _add_equations(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
 def _add_projections(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
     """That a set has no element with certain fields.  In a lemma's conclusion, it has one."""
     for test in (test for part in parts if part.form is not Form.SCALAR for test in part.list_tests()):
-        if (number := vocabulary.add_atom(test, PLAIN_COST)) is not None:
+        if (number := vocabulary.add_atom(test, PLAIN_COST, Role.LATCH)) is not None:
             sorts = vocabulary.predicates[number].sorts
             variables = tuple(range(len(sorts)))
             for count in range(1, len(sorts) + 1):
@@ -158,7 +158,8 @@ def _read_cube(vocabulary: Vocabulary, first: Symbol, conditions: Sequence[Term]
     for condition in conditions:
         if (number := vocabulary.add_atom(condition, _QUANTIFIED_COST + PART_COST)) is None:
             return None
-        literals.append(Literal(number, tuple(map(variables.index, free_variables(condition)))))
+        own = free_variables(vocabulary.sorts.require_entries(negation(condition) if is_builtin(condition, "~") else condition))
+        literals.append(Literal(number, tuple(map(variables.index, own))))
     return Cube(tuple(vocabulary.sorts.of[variable] for variable in variables), tuple(literals))
 
 

@@ -1,6 +1,6 @@
 """The circuits and samples of one system with given types.  The searches for all its goals share them."""
 
-from collections.abc import Generator, Hashable
+from collections.abc import Generator, Hashable, Iterator
 from functools import cached_property
 from random import Random
 from typing import Final
@@ -8,13 +8,17 @@ from typing import Final
 import numpy as np
 
 from tlaverify.encodings.finite.circuit import Lit
-from tlaverify.search.infer.ic3.blueprint import SizedInstance, Blueprint
+from tlaverify.kernel.term import Term
+from tlaverify.search.infer.ic3.actions import ActionGrounder
+from tlaverify.search.infer.ic3.blueprint import Blueprint, SizedInstance
 from tlaverify.search.infer.ic3.clauses import ClauseSolver
 from tlaverify.search.infer.ic3.gates import Layers, pack_states, unpack_states
 from tlaverify.search.infer.ic3.literals import GroundLiterals
-from tlaverify.search.infer.ic3.machine import Machine, StateSpace
+from tlaverify.search.infer.ic3.machine import Machine
 from tlaverify.search.infer.ic3.proposals import Proposer
 from tlaverify.search.infer.ic3.samples import Samples
+from tlaverify.search.infer.ic3.states import StateSpace
+from tlaverify.search.infer.ic3.vocabulary import Cube
 from tlaverify.search.infer.ic3.walks import Exploration, Path, Walker
 
 _MAX_KEPT: Final = 6
@@ -28,6 +32,7 @@ class InstanceCircuit:
         self.sized: Final = sized
         self.states: Final = StateSpace(blueprint, sized)
         self._chance: Final = Random(seed)
+        self._grounder: Final = ActionGrounder(self.states)
 
     @cached_property
     def has_initial_state(self) -> bool:
@@ -36,9 +41,14 @@ class InstanceCircuit:
         solver.require([*self.states.facts, self.states.init])
         return solver.solve([])
 
+    def ground_actions(self) -> Iterator[None]:
+        while self._grounder.advance():
+            yield
+
     @cached_property
     def machine(self) -> Machine:
-        return Machine(self.states)
+        """This needs ``ground_actions``."""
+        return Machine(self.states, self._grounder.actions)
 
     @cached_property
     def literals(self) -> GroundLiterals:
@@ -79,11 +89,15 @@ class InstanceCircuit:
 
 
 class Circuits:
-    """The instances of a blueprint that were used last."""
+    """The instances of a blueprint that were used last.
+
+    seeds  for each goal, the lemmas that have been inductive in an instance.
+    """
 
     def __init__(self, blueprint: Blueprint, seed: int) -> None:
         self.blueprint: Final = blueprint
         self._seed: Final = seed
+        self.seeds: Final[dict[Term, list[Cube]]] = {}
         self._kept: Final[dict[Hashable, InstanceCircuit]] = {}
 
     def open(self, sized: SizedInstance) -> InstanceCircuit:

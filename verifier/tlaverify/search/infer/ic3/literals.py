@@ -18,7 +18,7 @@ from tlaverify.encodings.finite.symbolic import UNDEFINED, TooLarge
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.ic3.gates import Indices, charge_words
-from tlaverify.search.infer.ic3.machine import StateSpace
+from tlaverify.search.infer.ic3.states import StateSpace
 from tlaverify.search.infer.ic3.vocabulary import Cube, Literal, Predicate, Role
 
 _MAX_ROWS: Final = 100_000

@@ -57,7 +57,7 @@ class NumberKinds:
         sorts = self._sorts
         head = unfold_head(term, sorts.definitions)
         if types := sorts.list_types(head):
-            patterns = (pattern for type_ in types for pattern in sorts.list_patterns(type_))
+            patterns = (pattern for type_ in types if not sorts.is_structure(type_) for pattern in sorts.list_patterns(type_))
             yield from filter(sorts.is_number, sorts.list_variable_sorts(patterns))
         elif is_builtin(head, "Len"):
             yield INDICES

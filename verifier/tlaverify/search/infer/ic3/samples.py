@@ -7,7 +7,15 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from tlaverify.encodings.finite.circuit import Lit
-from tlaverify.search.infer.ic3.gates import ONES, WORD, Layers, Words, charge_words, pack_states, unpack_states
+from tlaverify.search.infer.ic3.gates import (
+    ONES,
+    WORD,
+    Layers,
+    Words,
+    charge_words,
+    pack_states,
+    unpack_states,
+)
 from tlaverify.search.infer.ic3.literals import GroundLiterals
 from tlaverify.search.infer.ic3.vocabulary import Cube
 from tlaverify.search.infer.ic3.walks import Bits, Walker

@@ -6,7 +6,10 @@ lemmas fail.  The lemmas of one instance are the seeds for the next.
 
 from collections.abc import Collection, Container, Generator, Hashable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from enum import Enum, auto
 from typing import Final
+
+from msgspec import Struct
 
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.finite.problem import TOO_LARGE
@@ -21,7 +24,6 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unread import without_unread
 from tlaverify.models.traces.trace import Trace
-from tlaverify.search.infer.engine import Lemmas, Pause
 from tlaverify.search.infer.ic3.blueprint import Blueprint
 from tlaverify.search.infer.ic3.circuits import Circuits, InstanceCircuit
 from tlaverify.search.infer.ic3.clauses import GaveUp
@@ -39,12 +41,38 @@ _MAX_INSTANCES: Final = 12
 """If each size needs further lemmas, the atoms cannot say what they have in common."""
 _FAILURES: Final = (GaveUp, NotExplored, *TOO_LARGE)
 
+
+class Lemmas(Struct, frozen=True):
+    """A guess that the goal, the types and these lemmas are inductive together.
+
+    premises   for the goal (None), each new lemma and perhaps the types, the lemmas that it seems to need.
+    families   for each family of sets such as quorums, conjectures about it by their preferred names.
+    is_stable  whether the guess has held in all larger instances that were tried.  It is worth more effort.
+    """
+
+    typing: Typing
+    premises: Mapping[Term | None, Sequence[Term]]
+    families: Mapping[Term, Mapping[str, Term]]
+    is_stable: bool = False
+
+    @property
+    def formulas(self) -> list[Term]:
+        """The new lemmas, and the proved ones that they need."""
+        return list(dict.fromkeys(premise for own in self.premises.values() for premise in own))
+
+
+class NoLemmas(Enum):
+    PAUSED = auto()
+    EXHAUSTED = auto()
+
+
 type _Steps[T] = Generator[Lemmas | None, None, T]
-type SharedCircuits = dict[Hashable, Circuits]
+type SharedCircuits = dict[Hashable, Circuits | None]
+"""None for variables and types that have no circuit."""
 
 
-class Ic3Engine:
-    """An ``Engine``.
+class Ic3Search:
+    """A resumable search for one goal.
 
     shared  the circuits of all goals of the problem's system.
     taken   names that the variables of a lemma must not have.
@@ -78,24 +106,34 @@ class Ic3Engine:
             return f"sampling states for {self._size}"
         return f"looking for lemmas for {self._size}: frame {self._frames.top}, {len(self._frames.levels)} so far"
 
+    @property
+    def has_samples(self) -> bool:
+        """Whether the system has turned out to have a circuit."""
+        return self._frames is not None or bool(self._last)
+
     def list_useful_lemmas(self) -> list[Term]:
         """Those that have sufficed in the last instance, or else the cheapest that are inductive in this one."""
         if self._last or self._frames is None or self._writer is None:
             return self._last
         return list(dict.fromkeys(self._writer.state_all(self._frames.list_useful()).values()))
 
-    def advance(self, proved: Sequence[Term], seconds: float) -> Lemmas | Trace | Pause:
+    def advance(self, proved: Sequence[Term], seconds: float) -> Lemmas | Trace | NoLemmas:
+        """Go on for about so many nominal seconds.  A trace violates the goal.
+
+        proved  the invariants that lemmas may rest on.
+        """
         self._proved = proved
         deadline = get_seconds_spent() + seconds
         try:
             while (found := next(self._steps)) is None:
                 if get_seconds_spent() >= deadline:
-                    return Pause.PAUSED
+                    return NoLemmas.PAUSED
         except StopIteration as end:
-            return end.value or Pause.EXHAUSTED
+            return end.value or NoLemmas.EXHAUSTED
         return found
 
     def reject(self, constants: Mapping[Symbol, Value] | None) -> None:
+        """The table has not proved the last lemmas.  It may have a counterexample with these constants."""
         self._refuting = constants
 
     def _search(self) -> _Steps[Trace | None]:
@@ -140,8 +178,11 @@ class Ic3Engine:
         goals = tuple(filter(system.has_variables_of, formulas))
         key = system.variables, tuple(typing.types.items()), frozenset(goals)
         if key not in self._shared:
+            self._shared[key] = None
             self._shared[key] = Circuits(Blueprint(system, typing.types, goals), self._seed)
-        return self._shared[key]
+        if (circuits := self._shared[key]) is None:
+            raise GaveUp
+        return circuits
 
     def _replay(self, circuit: InstanceCircuit, path: Path) -> Trace | None:
         goal = self._problem.goal
@@ -151,9 +192,10 @@ class Ic3Engine:
     def _grow(self, growth: Growth, typing: Typing) -> _Steps[None]:
         blueprint = growth.circuits.blueprint
         self._writer = Writer(self._problem.system, blueprint.vocabulary, self._taken)
-        seeds: list[Cube] = []
+        seeds = growth.circuits.seeds.get(self._problem.searched, [])
         for _ in range(_MAX_INSTANCES):
             supports, seeds = yield from self._solve(growth.current, typing, seeds)
+            growth.circuits.seeds[self._problem.searched] = seeds
             if (graph := (yield from supports.minimise(seeds))) is None:
                 return
             lemmas = self._write_lemmas(graph, typing, supports.queries)
@@ -175,6 +217,7 @@ class Ic3Engine:
     ) -> _Steps[tuple[Supports, list[Cube]]]:
         self._size = circuit.sized.description
         self._frames = None
+        yield from circuit.ground_actions()
         supports = Supports(self._open_queries(circuit, typing))
         yield None
         if supports.queries.find_initial([-supports.queries.good]) is None and supports.find(None, []) is not None:
@@ -191,6 +234,7 @@ class Ic3Engine:
         lemmas = [cube for cube in graph if cube is not None]
         for circuit in circuits:
             with suppress(*_FAILURES):
+                yield from circuit.ground_actions()
                 queries = self._open_queries(circuit, typing)
                 for cube in lemmas:
                     queries.install(cube)

@@ -10,13 +10,27 @@ from math import prod
 from typing import Final
 
 from tlaverify.encodings.finite.symbolic import TooLarge
+from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.binders import free_variables, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import canonical, substitute
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_filter, is_image
-from tlaverify.kernel.term import Apply, Bound, Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bound,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    negation,
+    ref,
+)
 from tlaverify.models.evaluate.partial_functions import match_partial_functions
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.systems.unfold import unfold_head
@@ -44,7 +58,7 @@ class Sorts:
         self.types: Final = types
         self.list_members: Final = list_members
         self.of: Final[dict[Symbol, Term]] = {}
-        self._by_meaning: Final[dict[Term, Term]] = {canonical(INDICES): INDICES}
+        self._by_meaning: Final[dict[Term, Term]] = {}
 
     @property
     def used(self) -> list[Term]:
@@ -77,6 +91,10 @@ class Sorts:
         """The sorts of the patterns that are just a variable."""
         return [self.of[one.op] for one in patterns if isinstance(one, Apply) and one.op in self.of]
 
+    def is_structure(self, members: Term) -> bool:
+        """Whether the elements are sets or functions."""
+        return is_builtin_of(self.strip_filters(members), ("SUBSET", "[->]", "Seq", "RECSET", "\\X", "UNION"))
+
     def find_member_sort(self, family: Term) -> Term | None:
         """For a sort of sets, such as the quorums, a sort that has the elements of those sets."""
         sets = [one for one in self.list_members(family) if isinstance(one, frozenset)]
@@ -86,6 +104,8 @@ class Sorts:
     def list_patterns(self, members: Term) -> list[Term]:
         """There are none if the kind of the elements is unknown.  Raises TooLarge."""
         head = unfold_head(members, self.definitions)
+        if members == INDICES and uses_operator(conjunction([*self.types.values()]), self.definitions, ["Seq"]):
+            return [self.make_variable(INDICES)]
         if is_builtin(head, "\\cup"):
             return [pattern for part in head.args for pattern in self.list_patterns(part)]
         if is_builtin_of(head, ("\\", "\\cap")):
@@ -183,6 +203,28 @@ class Sorts:
         parts = (self._find_part(whole, key) for whole in self.list_types(head.args[0]))
         return [type_ for part in parts if part for type_ in self._split_union(part)]
 
+    def require_entries(self, formula: Term) -> Term:
+        r"""A comparison with the conditions under which its sides have values: ``i \in DOMAIN q /\ q[i] < 3``.
+
+        Without them, the prover could make it true or false at will.
+        """
+        conditions: dict[Term, None] = {}
+
+        def visit(term: Term) -> None:
+            if not isinstance(term, Apply) or is_builtin_of(term, ("IF", "CASE", "/\\", "\\/", "=>")):
+                return
+            for part in term.args:
+                visit(part)
+            if is_builtin(term, "Head"):
+                conditions[negation(builtin("=", term.args[0], builtin("<<>>")))] = None
+            elif is_builtin(term, "APPLY"):
+                types = map(self.strip_filters, self.list_types(term.args[0]))
+                if any(is_builtin(one, "Seq") or self.match_partial(one) for one in types):
+                    conditions[builtin("\\in", term.args[1], builtin("DOMAIN", term.args[0]))] = None
+
+        visit(formula)
+        return conjunction([*conditions, formula])
+
     def _split_union(self, members: Term) -> list[Term]:
         head = unfold_head(members, self.definitions)
         if is_builtin(head, "\\cup"):
@@ -197,6 +239,8 @@ class Sorts:
             return list_fields(head).get(key)
         if partial := self.match_partial(head):
             return partial[1]
+        if self.is_structure(head):
+            return None
         # A set of records may be given by its elements, as in {Request(c) : c \in Clock}.
         records = (unfold_head(pattern, self.definitions) for pattern in self.list_patterns(head))
         fields = (list_fields(record).get(key) for record in records if is_builtin_of(record, ("REC", "<<>>")))

@@ -95,6 +95,7 @@ class Vocabulary:
         if is_builtin(term, "~"):
             number = self.add_atom(term.args[0], cost, role)
             return None if number is None else self.predicates[number].opposite
+        term = term if role is not None else self.sorts.require_entries(term)
         parameters = free_variables(term)
         if len(parameters) > _MAX_PARAMETERS or not all(p in self.sorts.of for p in parameters):
             return None

@@ -1,20 +1,18 @@
-"""Prove a property in stages, the cheapest first. If a stage fails, the next one follows.
+"""Prove a property: first without a search, and then with engines that take turns.
 
-``sources.py`` lists each once, and tells which run in the first round.
-No stage proves anything: ``decide_proposals`` does that for all.
-Before each, the property is proposed as a consequence of what other goals have proved meanwhile.
+``sources.py`` lists what is tried.  No source proves anything: ``decide_proposals`` does that for all.
+Before each turn, the property is proposed as a consequence of what other goals have proved meanwhile.
 
-The searches of a model share a ``SharedState``.  Each strategy first runs on the system without its unread
-variables, but proofs and traces are always about the whole system.
+The searches of a model share a ``SharedState``.  A search may leave out the unread variables, but proofs and
+traces are always about the whole system.
 """
 
-from collections.abc import Iterator
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Final
 
 from tlaverify.induction.assumptions.consistency import require_consistent, require_instance
-from tlaverify.induction.engine.trace import TRACE
-from tlaverify.induction.engine.turns import BudgetSpent, Cost, get_seconds_spent, limit_seconds, pause
+from tlaverify.induction.engine.turns import BudgetSpent, Cost, limit_seconds, pause
 from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, CheckKind
@@ -23,7 +21,7 @@ from tlaverify.models.traces.trace import Violated
 from tlaverify.search.invariance.assumptions import AssumptionsMissing, suggest_assumptions
 from tlaverify.search.invariance.decide import decide_proposals
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
-from tlaverify.search.invariance.stages.sources import LAST_STAGES, STAGES, Stage
+from tlaverify.search.invariance.stages.sources import ENGINES, FIRST_ATTEMPTS, QUICK_ATTEMPTS, start_engine
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.stuck import explain_open_goal
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
@@ -48,7 +46,7 @@ def infer(run: InferenceRun, quick: bool = False) -> Inference:
     require_consistent(run.problem, run.prover)
     run.shared.runs[run.problem.goal] = run
     try:
-        result = _try_briefly(run) if quick else _run_stages(run, quick=False) or _give_up(run)
+        result = _try_briefly(run) if quick else _take_turns(run, FIRST_ATTEMPTS) or _take_turns(run, ENGINES) or _give_up(run)
     except AssumptionsMissing as missing:
         return missing.result
     except Violated as violated:
@@ -73,48 +71,25 @@ def infer(run: InferenceRun, quick: bool = False) -> Inference:
 
 def _try_briefly(run: InferenceRun) -> Synthesised | None:
     with suppress(BudgetSpent), limit_seconds(_QUICK_SECONDS * run.budget):
-        return _run_stages(run, quick=True)
+        return _take_turns(run, QUICK_ATTEMPTS)
     return None
 
 
-def _run_stages(run: InferenceRun, quick: bool) -> Synthesised | None:
+def _take_turns(run: InferenceRun, engines: Mapping[str, Sequence[str]]) -> Synthesised | None:
     model = run.shared.proved
-    for stage in _order_stages(run, quick):
+    rows = -1
+
+    def use_other_goals() -> Synthesised | None:
+        nonlocal rows
         run.check_walks()
-        if found := decide_proposals(model, propose_proved_conjuncts(run)) or _run_stage(run, stage):
-            return found
-        run.ended[stage.name] = len(model.lemmas)
-    return decide_proposals(model, propose_proved_conjuncts(run))
+        if rows == len(model.rows):
+            return None
+        rows = len(model.rows)
+        found = decide_proposals(model, propose_proved_conjuncts(run))
+        return found if isinstance(found, Synthesised) else None
 
-
-def _order_stages(run: InferenceRun, quick: bool) -> Iterator[Stage]:
-    """The second round has the stages that were put off, and those that have not had all proved lemmas."""
-    stages = [stage for stage in STAGES if stage.suits(run.problem, quick)]
-    yield from (stage for stage in stages if stage.is_early is None or stage.is_early(run))
-    for stage in () if quick else stages:
-        if stage.is_early is not None and run.ended.get(stage.name) != len(run.shared.proved.lemmas):
-            yield stage
-    yield from (stage for stage in LAST_STAGES if stage.suits(run.problem, quick))
-
-
-def _run_stage(run: InferenceRun, stage: Stage) -> Synthesised | None:
-    if stage.name in TRACE.without:
-        return None
-    began = get_seconds_spent()
-    result = "failed"
-    try:
-        if stage.walk:
-            run.add_walks(stage.name, stage.walk)
-            run.check_walks()
-        if found := stage.propose and decide_proposals(run.shared.proved, stage.propose(run)):
-            run.shared.wasted.pop(stage.name, None)
-            result = "proved"
-    except Violated, AssumptionsMissing:
-        result = "counterexample"
-        raise
-    finally:
-        TRACE.record(run.problem.name, stage.name, get_seconds_spent() - began, result)
-    return found
+    started = {name: start_engine(run, sources) for name, sources in engines.items()}
+    return run.shared.turns.take(model, run.problem.name, started, use_other_goals)
 
 
 def _give_up(run: InferenceRun) -> Inference:

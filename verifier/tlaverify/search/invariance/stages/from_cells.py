@@ -6,7 +6,7 @@ from itertools import chain
 from math import inf
 from typing import Final
 
-from tlaverify.induction.engine.turns import Cost, get_seconds_spent, is_overdue, pause, suspend_checkpoints
+from tlaverify.induction.engine.turns import Cost, get_seconds_spent, is_overdue, suspend_checkpoints
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.facts.operators import find_uses
 from tlaverify.induction.problem.families import guess_facts_for_lemmas
@@ -21,7 +21,7 @@ from tlaverify.search.infer.mining.mine import MANY_VARIABLES, Mine, add_positio
 from tlaverify.search.infer.mining.oracles import CircuitOracle
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, Support, SupportSearch
 from tlaverify.search.infer.mining.types import make_candidates
-from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
+from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals, Wait
 from tlaverify.search.invariance.stages.state import CircuitSupport, InferenceRun
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 from tlaverify.search.invariance.stages.without_types import list_finite_sets, propose_own_types
@@ -47,7 +47,7 @@ def propose_from_cells(run: InferenceRun) -> Proposals[None]:
     # Small goals go first, because the others often need them as lemmas.
     share = len(system.find_variables(run.problem.searched)) / max(1, len(system.variables))
     for cost, supplies in _ROUNDS:
-        pause(share + cost)
+        yield Wait(share + cost)
         run.check_walks()
         yield from propose_proved_conjuncts(run)
         if shared.wasted.get(CELLS, 0.0) > _MAX_WASTE * run.budget:
@@ -57,6 +57,9 @@ def propose_from_cells(run: InferenceRun) -> Proposals[None]:
             with suspend_checkpoints():
                 if search := find_search(run):
                     yield from _take_turn(run, search, supplies)
+        except GeneratorExit:  # a proposal has proved the goal
+            shared.wasted.pop(CELLS, None)
+            raise
         except TOO_LARGE:
             shared.note_waste(CELLS, inf)
         if shared.support is None or shared.wasted.get(CELLS) == inf:
@@ -239,5 +242,5 @@ def _propose(
 def propose_holding(run: InferenceRun) -> Proposals[None]:
     """Give the solvers more time for an invariant that is inductive for fixed constants."""
     if run.holding is not None:
-        pause(Cost.FALLBACK)
+        yield Wait(Cost.FALLBACK)
         yield replace(run.holding, budget=Cost.FALLBACK)

@@ -5,7 +5,7 @@ from contextlib import suppress
 from itertools import chain, islice
 from typing import Final
 
-from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
+from tlaverify.induction.engine.turns import Cost, get_seconds_spent, suspend_checkpoints
 from tlaverify.induction.evidence.splicing import Spliced
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.graph.cells import INIT, NEXT
@@ -21,7 +21,7 @@ from tlaverify.search.infer.mining.mine import MANY_VARIABLES, Mine, split_unive
 from tlaverify.search.infer.mining.oracles import SplicingOracle
 from tlaverify.search.infer.mining.support import OutOfTime, Supply, SupportSearch
 from tlaverify.search.invariance.candidates import SharedTypes, propose_lemmas
-from tlaverify.search.invariance.proposal import Feedback, Proposals
+from tlaverify.search.invariance.proposal import Feedback, Proposals, Wait
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 from tlaverify.search.invariance.stages.without_types import (
@@ -71,10 +71,10 @@ def propose_mined(run: InferenceRun) -> Proposals[None]:
         yield from _propose_with_own_types(run, mine)
     sources = mine.reach(mine.system.find_variables(goal))
     cost = (Cost.FULL_PROOF if run.has_costly_goal else Cost.SEARCH) + _SECONDS_PER_VARIABLE * len(sources)
-    pause(cost)
+    yield Wait(cost)
     if not _needs_no_lemma(run, mine):  # other goals may have proved what it needs
         cost += Cost.SEARCH
-        pause(cost)
+        yield Wait(cost)
     run.on_status("mining facts from random walks")
     yield from propose_proved_conjuncts(run)
     if (typing := _find_whole_types(run)) is not None:
@@ -85,7 +85,7 @@ def propose_mined(run: InferenceRun) -> Proposals[None]:
     yield from revision.propose_until_proved()
     if not is_urgent:
         yield from _propose_with_own_types(run, mine)
-    pause(Cost.LONG_SEARCH)  # the later stages seldom help, so the other goals finish this one first
+    yield Wait(Cost.LONG_SEARCH)  # the later stages seldom help, so the other goals finish this one first
 
 
 def _propose_with_own_types(run: InferenceRun, mine: Mine) -> Proposals[None]:
@@ -94,16 +94,16 @@ def _propose_with_own_types(run: InferenceRun, mine: Mine) -> Proposals[None]:
     # The type of a recursively computed value is seldom proved, so lemmas go without it, too.
     may_go_untyped = not run.shared.typing and _may_need_no_types(run, mine)
     if may_go_untyped and find_folds([mine.system.next], mine.system):
-        pause(Cost.LONG_SEARCH if len(mine.system.variables) > MANY_VARIABLES else Cost.WRITTEN)
-        if lemmas := _choose_lemmas(run, SupportSearch(mine, run.shared.splicing), (), Cost.WRITTEN):
+        yield Wait(Cost.LONG_SEARCH if len(mine.system.variables) > MANY_VARIABLES else Cost.WRITTEN)
+        if lemmas := (yield from _choose_lemmas(run, SupportSearch(mine, run.shared.splicing), (), Cost.WRITTEN)):
             with suspend_checkpoints():
                 yield from propose_with_domains(run, mine, [*_guess_types(run, mine), *lemmas], Cost.WRITTEN)
 
 
 def _choose_lemmas(
     run: InferenceRun, search: SupportSearch[SplicingOracle], types: Sequence[Term], cost: float
-) -> list[Term] | None:
-    """Lemmas with which splicing finds no counterexample, or None.  Each pause announces the cost."""
+) -> Proposals[list[Term] | None]:
+    """Lemmas with which splicing finds no counterexample, or None.  Each wait announces the cost."""
     goals = [run.problem.searched]
     for _ in range(_MAX_TURNS):
         search.deadline = get_seconds_spent() - search.preparation + _TURN_SECONDS
@@ -112,7 +112,7 @@ def _choose_lemmas(
             if support is None:
                 return None
             return [row for row in search.list_rows(goals, support) if row not in (*goals, *types)]
-        pause(cost)
+        yield Wait(cost)
     return None
 
 
@@ -191,14 +191,15 @@ class _Revision:
         if run.has_costly_goal:  # a failure of the prover would cost more than a few needless lemmas
             self._add_bounds([self._goal, *facts], ())
         for _ in range(_MAX_PROOFS):
-            if (lemmas := _choose_lemmas(run, self._search, facts, self._cost)) is None:
+            if (lemmas := (yield from _choose_lemmas(run, self._search, facts, self._cost))) is None:
                 return
             with suspend_checkpoints():  # or several goals would work on the same lemmas at once
                 yield from propose_proved_conjuncts(run)  # other goals have had turns meanwhile
                 may_imply = bool(lemmas) and run.shared.splicing.implies([*lemmas, *facts], self._goal)
                 # Splicing overlooks some premises, so each lemma may assume all others.
                 feedback = yield from propose_lemmas(problem, lemmas, self._budget, may_imply=may_imply)
-                pause(self._cost)
+            yield Wait(self._cost)
+            with suspend_checkpoints():
                 if not self._revise(feedback, [self._goal, *lemmas, *facts]):
                     return
 

@@ -42,15 +42,14 @@ from tlaverify.search.invariance.candidates import SharedTypes
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.proposal import Feedback, Proposal
-lazy from tlaverify.search.infer.ic3.search import SharedCircuits
+from tlaverify.search.invariance.turns import Turns
+lazy from tlaverify.search.infer.ic3.search import Ic3Search, SharedCircuits
 
 LEARNER: Final = "general"
 """The name of the main strategy, and of the source that gives it its first turn."""
 MINING: Final = "mining"
 _MANY_GOALS: Final = 4
 """A learner takes about two seconds for each goal, while all goals share the mined facts."""
-_LEARNER_SECONDS: Final = 8.0
-"""Four times the learner's mean for a goal of the gallery and the research list."""
 
 type CircuitSupport = SupportSearch[CircuitOracle]
 
@@ -59,14 +58,15 @@ class SharedState(Struct, dict=True):
     """What the inferences for the goals of one system share.
 
     open_types  the type invariants that the prover did not find inductive.
-    wasted      by the name of a source, the nominal seconds that it has noted since it last proved a goal.
+    wasted      by the name of a supply for ``cells``, the nominal seconds since it last proved a goal.
     typing      a proved type invariant for all variables.
     shapes      the types and shapes that need no lemmas, for each set of variables that a goal has needed.
     domains     the same, with only the domains of functions.
     mine, unproved  what all ``shapes`` share.
     lacks_states  whether no walk has found a state for ``mine``, so that no other goal need try.
     support     chooses lemmas of ``mine`` with a circuit.
-    walks       those with other constants than the model's, by the name of the stage that has made them.
+    walks       those with other constants than the model's, by what has made them.
+    circuits    those of IC3.
     runs        the last inference for each unproved goal.
     """
 
@@ -81,16 +81,12 @@ class SharedState(Struct, dict=True):
     lacks_states: bool = False
     support: CircuitSupport | None = None
     unproved: set[Term] = field(default_factory=set)
-    walks: dict[str, list[Walks]] = field(default_factory=dict)
+    walks: dict[Hashable, list[Walks]] = field(default_factory=dict)
     runs: dict[Term, InferenceRun] = field(default_factory=dict)
     circuits: SharedCircuits = field(default_factory=dict)
+    turns: Turns = field(default_factory=Turns)
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
-
-    @property
-    def learns_slowly(self) -> bool:
-        """Whether the learner may be enumerating clumsy lemmas, so that mining should get a turn."""
-        return self.wasted.get(LEARNER, 0.0) > _LEARNER_SECONDS
 
     @cached_property
     def splicing(self) -> SplicingOracle:
@@ -161,6 +157,7 @@ class InferenceRun(Struct, dict=True):
     refused    the error to raise if no search could start.
     partial    computes the result to report after Ctrl-C.
     completed  the proofs for whose open steps ``verify prove`` has already searched.
+    ic3        the search of that engine, whose lemmas are reported if the goal stays open.
     checked    the shared walks in which the goal has been tested.
     """
 
@@ -183,6 +180,7 @@ class InferenceRun(Struct, dict=True):
     refused: DiagnosticError | None = None
     partial: Callable[[], Synthesised | Inconclusive] = lambda: Inconclusive((), None)
     completed: set[str] = field(default_factory=set)
+    ic3: Ic3Search | None = None
     checked: set[Walks] = field(default_factory=set)
 
     @property
@@ -254,11 +252,11 @@ class InferenceRun(Struct, dict=True):
                 return has_cti([oracle], (), target)
         return False
 
-    def add_walks(self, name: str, walk: Callable[[InferenceRun], Iterable[Walks]]) -> None:
+    def add_walks(self, walk: Callable[[InferenceRun], Iterable[Walks]]) -> None:
         """The first goal that asks for these walks makes them.  If its time ends, the first ones stay."""
-        if name not in self.shared.walks:
-            self.shared.walks[name] = []
-            self.shared.walks[name] += walk(self)
+        if walk not in self.shared.walks:
+            self.shared.walks[walk] = []
+            self.shared.walks[walk] += walk(self)
 
     def add_refuting_instance(self, feedback: Feedback, mine: Mine) -> bool:
         """Add to the evidence the constants for which the failed cell is false; False if none are new.

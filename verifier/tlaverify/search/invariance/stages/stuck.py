@@ -51,6 +51,7 @@ _JUDGEMENTS: Final = {
 def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
     """Complete the result of a search.  This does not pause, so it can follow BudgetSpent."""
     model, problem = run.shared.proved, run.problem
+    found = _prefer_lemmas_of_ic3(run, found)
     known = run.list_related_lemmas(problem.stated)
     lemmas = [*model.statements, *(lemma.formula for lemma in found.lemmas)]
     with suspend_checkpoints():
@@ -65,6 +66,15 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
             obstacle="" if step else describe_obstacle(run) + _judge_failed_cell(run, lemmas),
             proof=found.proof or model.propose_predicates(problem, [*known, *problem.additions.hints]),
         )
+
+
+def _prefer_lemmas_of_ic3(run: InferenceRun, found: Inconclusive) -> Inconclusive:
+    """They are inductive in some instance.  A learner's are only known to be true in its samples."""
+    useful = run.ic3.list_useful_lemmas() if run.ic3 else []
+    if not useful:
+        return found
+    proof = run.shared.proved.propose_predicates(run.problem, useful)
+    return replace(found, lemmas=tuple(proof.lemmas.values()), proof=proof)
 
 
 def _name_column(step: OpenStep) -> OpenStep:

@@ -6,7 +6,7 @@ from typing import Final
 
 from tlaverify.check.proofs.draft import ByProof
 from tlaverify.induction.engine.effort import ALL_PASSES, FIRST_PASSES
-from tlaverify.induction.engine.turns import Cost, get_seconds_spent, pause, suspend_checkpoints
+from tlaverify.induction.engine.turns import Cost, get_seconds_spent, suspend_checkpoints
 from tlaverify.induction.graph.cells import INIT, CellPlan
 from tlaverify.induction.problem.types import build_typing
 from tlaverify.induction.table.filling import CandidateCells, Filling
@@ -14,7 +14,7 @@ from tlaverify.induction.table.fixed_cells import make_decider
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction, is_builtin
-from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals
+from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals, Wait
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 _SECONDS: Final = 1.0
@@ -25,14 +25,14 @@ _PATIENCE: Final = 1.5
 
 def propose_inductive_goals(run: InferenceRun) -> Proposals[None]:
     """The invariants of a TLC model are seldom inductive, so at first they get only the quick tactics."""
-    pause(Cost.WRITTEN)  # the other goals go first, because one that is proved alone depends on no other
+    yield Wait(Cost.WRITTEN)  # the other goals go first, because one that is proved alone depends on no other
     context = run.shared.context
     is_named = bool(context.question.properties) or context.subject.model is None
     yield from _propose_together(run, Cost.FULL_PROOF if is_named else Cost.WRITTEN)
 
 
 def propose_hard_goals(run: InferenceRun) -> Proposals[None]:
-    pause(Cost.FULL_PROOF)
+    yield Wait(Cost.FULL_PROOF)
     yield from _propose_together(run, Cost.FULL_PROOF)
 
 

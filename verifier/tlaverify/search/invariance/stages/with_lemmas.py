@@ -1,11 +1,10 @@
 """One strategy's turn: synthesise an invariant, propose it, and learn from refuted steps."""
 
-from collections.abc import Callable
 from math import inf
 from typing import Final
 
 from tlaverify.induction.engine.trace import TRACE
-from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress, pause
+from tlaverify.induction.engine.turns import Cost, get_seconds_spent, get_share_left, note_progress
 from tlaverify.induction.problem.dependencies import get_dependencies
 from tlaverify.induction.problem.families import (
     guess_facts_for_lemmas,
@@ -28,7 +27,7 @@ from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
 from tlaverify.search.invariance.assumptions import require_assumptions
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
-from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
+from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals, Wait
 from tlaverify.search.invariance.stages.state import LEARNER, MINING, InferenceRun
 from tlaverify.search.invariance.stages.stuck import open_step
 from tlaverify.search.invariance.stages.without_types import propose_own_types
@@ -39,8 +38,8 @@ _MAX_TURNS: Final = 5
 
 Most protocols need fewer rounds than the first turn has.
 """
-_LEAST_SECONDS: Final = 2.0
-"""The nominal seconds that a late learner still gets.  Its samples often cost more than its rounds."""
+_SLICE: Final = 1.0
+"""After so many nominal seconds, the other engines may go on before the next round."""
 _LARGE_CIRCUIT: Final = 20_000
 """With more gates than this, one round takes seconds, so the other goals' proofs go first."""
 
@@ -48,33 +47,16 @@ type Unsettled = Synthesised | Inconclusive
 """How a search has ended without a proof: with an invariant that has open steps, or without one."""
 
 
-def propose_until_late(run: InferenceRun) -> Proposals[None]:
-    """The first turn of the main learner.  It ends early if the learner is slow, and mining is possible."""
-    counted = get_seconds_spent()
-
-    def is_late() -> bool:
-        nonlocal counted
-        run.shared.note_waste(LEARNER, get_seconds_spent() - counted)
-        counted = get_seconds_spent()
-        return run.awaits_mining and run.shared.learns_slowly
-
-    yield from take_turn(run, LEARNER, first=True, is_late=is_late)
-
-
 def propose_after_long_search(run: InferenceRun) -> Proposals[None]:
     """The learners get the rest of the budget."""
-    yield from take_turn(run, LEARNER, first=True)  # it may have left its first turn early
     yield from take_turn(run, "short-clauses")
     yield from take_turn(run, LEARNER)
 
 
-def take_turn(
-    run: InferenceRun, name: str, first: bool = False, is_late: Callable[[], bool] = lambda: False
-) -> Proposals[None]:
+def take_turn(run: InferenceRun, name: str, first: bool = False) -> Proposals[None]:
     """Start or resume a strategy on each variant of the problem.  Raises Violated and AssumptionsMissing.
 
-    first    limits it to its first rounds.
-    is_late  tells whether to end now.  Another call resumes the search.
+    first  limits it to its first rounds.  Another call resumes the search.
     """
     strategy = STRATEGIES[name]
     rounds = strategy.first_rounds if first else inf
@@ -85,13 +67,11 @@ def take_turn(
         run.variants = (cone,) if cone is run.problem else (cone, run.problem)
     for variant in range(len(run.variants)):
         if first:
-            pause(Cost.FALLBACK if variant else Cost.SEARCH)
+            yield Wait(Cost.FALLBACK if variant else Cost.SEARCH)
         else:
-            pause(Cost.LONG_SEARCH)
-        if is_late():
-            return
+            yield Wait(Cost.LONG_SEARCH)
         try:
-            yield from _search_variant(run, name, variant, rounds, is_late)
+            yield from _search_variant(run, name, variant, rounds)
         except Violated as violated:
             if trace := _extend_trace(run.problem, violated.trace):
                 raise Violated(trace) from None
@@ -109,7 +89,7 @@ def _prepare_types(run: InferenceRun) -> Proposals[None]:
     is_untried = not run.problem.steps and MINING not in run.ended
     if is_untried and run.has_open_types and not run.has_cti(None):  # that is cheaper than their lemmas
         yield from propose_own_types(run)
-    pause(Cost.WRITTEN)
+    yield Wait(Cost.WRITTEN)
     typing, system = run.problem.typing, run.problem.system
     if run.shared.typing is not None:
         run.problem = replace(run.problem, typing=run.shared.typing)
@@ -123,9 +103,7 @@ def _prepare_types(run: InferenceRun) -> Proposals[None]:
             run.problem, run.widened = replace(run.problem, typing=wider), True
 
 
-def _search_variant(
-    run: InferenceRun, name: str, variant: int, rounds: float, is_late: Callable[[], bool]
-) -> Proposals[None]:
+def _search_variant(run: InferenceRun, name: str, variant: int, rounds: float) -> Proposals[None]:
     strategy, key = STRATEGIES[name], (name, variant)
     if key not in run.syntheses and variant not in run.closed:
         run.syntheses[key] = _start(run, strategy, run.variants[variant])
@@ -133,12 +111,7 @@ def _search_variant(
             require_assumptions(run.problem)
     if (synthesis := run.syntheses.get(key)) is None:
         return
-    earliest = get_seconds_spent() + _LEAST_SECONDS
-
-    def must_pause() -> bool:
-        return is_late() and get_seconds_spent() > earliest
-
-    if (result := (yield from propose_learned(run, synthesis, rounds, must_pause))) is None:
+    if (result := (yield from propose_learned(run, synthesis, rounds))) is None:
         return  # a later turn resumes it
 
     run.syntheses[key] = None
@@ -212,15 +185,13 @@ def propose_search(run: InferenceRun, result: Unsettled) -> Proposals[Unsettled]
     if checked.text in run.completed or not checked.is_nearly_proved or not checked.proof.graph.failures:
         return result
     run.completed.add(checked.text)
-    pause(Cost.LONG_SEARCH)
+    yield Wait(Cost.LONG_SEARCH)
     run.on_stage("searching for proofs of the open steps")
     searched = yield Proposal(run.problem, aim=Aim.SEARCH, reasons=result.reasons, continues=checked.proof)
     return replace(result, checked=searched.result.checked) if searched.result else result
 
 
-def propose_learned(
-    run: InferenceRun, synthesis: Synthesis, rounds: float = inf, is_late: Callable[[], bool] = lambda: False
-) -> Proposals[Unsettled | None]:
+def propose_learned(run: InferenceRun, synthesis: Synthesis, rounds: float = inf) -> Proposals[Unsettled | None]:
     """Learn an invariant, and propose it for the whole system.  Returns the failure, if it matters."""
     strategy = synthesis.strategy
     samples = [oracle.sample for oracle in synthesis.oracles]
@@ -233,7 +204,7 @@ def propose_learned(
     budget = Cost.PROOF if all(sample.complete for sample in samples) else Cost.FALLBACK
 
     run.partial = lambda: _describe_open_search(run, synthesis)
-    found = yield from _learn_in_turns(run, synthesis, rounds, is_late, None if by_action else budget)
+    found = yield from _learn_in_turns(run, synthesis, rounds, None if by_action else budget)
     if found is Stop.PAUSED or (isinstance(found, Stop) and not strategy.reported):
         return None
     if isinstance(found, Stop):
@@ -247,35 +218,47 @@ def propose_learned(
 
 
 def _learn_in_turns(
-    run: InferenceRun, synthesis: Synthesis, rounds: float, is_late: Callable[[], bool], budget: float | None
+    run: InferenceRun, synthesis: Synthesis, rounds: float, budget: float | None
 ) -> Proposals[LemmaProposal | Stop]:
     """Learn until an invariant is proved or passes the tests, with pauses for the other goals.
 
     budget  for a trial that saves the tests if it succeeds; None for no trial.
     """
 
-    def must_pause() -> bool:
+    deadline = inf
+    first = 0
+
+    def is_late() -> bool:
         count = len(synthesis.state.lemmas)
         run.on_status(f"looking for lemmas: {count} so far, {get_share_left():.0%} of the budget left")
-        return is_late()
+        return get_seconds_spent() > deadline and synthesis.rounds > first
 
     ends = (synthesis.rounds + _TURN_ROUNDS * 2**n for n in range(_MAX_TURNS))
     turns = [*((end, 0.0) for end in ends if end < rounds), (rounds, synthesis.strategy.first_share)]
+    cost = Cost.SEARCH
     for turn, (end, share) in enumerate(turns):
         if sum(oracle.size for oracle in synthesis.oracles) > _LARGE_CIRCUIT:
-            pause(Cost.LONG_SEARCH)
+            yield Wait(cost := Cost.LONG_SEARCH)
         elif turn:
-            pause(Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH)
+            yield Wait(cost := Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH)
         synthesis.assume(run.shared.proved.lemmas)
-        while isinstance(found := synthesis.find_candidate(end, share, must_pause), LemmaProposal):
-            if budget and (
-                _has_lost_type(synthesis) or (yield from _try_cells(run, synthesis, found, budget)).holds
-            ):
+        while True:
+            deadline = get_seconds_spent() + _SLICE
+            first = synthesis.rounds
+            found = synthesis.find_candidate(end, share, is_late)
+            if isinstance(found, LemmaProposal):
+                if budget and (
+                    _has_lost_type(synthesis) or (yield from _try_cells(run, synthesis, found, budget)).holds
+                ):
+                    return found
+                if synthesis.passes_tests(found):
+                    return found
+            elif found is not Stop.PAUSED:
                 return found
-            if synthesis.passes_tests(found):
-                return found
-        if found is not Stop.PAUSED or is_late():
-            return found
+            elif is_late():
+                yield Wait(cost)
+            else:
+                break
     return Stop.PAUSED
 
 
@@ -359,7 +342,7 @@ def _propose_invariant(
     if proof.graph.list_open_cells():
         if may_wait:
             return None
-        pause(Cost.FULL_PROOF)
+        yield Wait(Cost.FULL_PROOF)
         feedback = yield replace(feedback.again, budget=Cost.LONG_SEARCH, aim=Aim.TRIAL, exhaustive=True)
 
     feedback = yield replace(feedback.again, aim=Aim.REPORT, reasons=reasons)

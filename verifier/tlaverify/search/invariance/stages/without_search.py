@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from tlaverify.induction.assumptions.shapes import list_typed
-from tlaverify.induction.engine.turns import Cost, pause, suspend_checkpoints
+from tlaverify.induction.engine.turns import Cost, suspend_checkpoints
 from tlaverify.induction.problem.choices import find_choices
 from tlaverify.induction.problem.problem import NotSearched, Problem
 from tlaverify.induction.problem.types import Typing, extract_typing
@@ -15,7 +15,7 @@ from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.invariance.candidates import select_predicates
-from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals
+from tlaverify.search.invariance.proposal import Aim, Feedback, Proposal, Proposals, Wait
 from tlaverify.search.invariance.stages.state import InferenceRun
 from tlaverify.search.invariance.stages.with_lemmas import propose_learned, propose_search
 from tlaverify.search.invariance.stages.without_types import (
@@ -118,7 +118,7 @@ def _derive(run: InferenceRun, names: Sequence[str]) -> Proposals[Feedback | Non
 
 def propose_own_predicates(run: InferenceRun) -> Proposals[None]:
     """Those of the module's predicates that seem to form an inductive invariant."""
-    pause(Cost.WRITTEN)
+    yield Wait(Cost.WRITTEN)
     run.on_status("trying the module's own predicates")
     problem, space = run.problem, run.get_small_space()
     if not (predicates := list_true_definitions(space.get_instances(problem))):
@@ -126,7 +126,7 @@ def propose_own_predicates(run: InferenceRun) -> Proposals[None]:
     own = next(filter(None, (extract_typing(problem.system, p, "") for p in predicates)), None)
     if own is not None and not problem.typing.name and _is_partial(own, predicates, problem):
         # The predicates state the other types in other words, so there is no circuit.
-        pause(Cost.FALLBACK)
+        yield Wait(Cost.FALLBACK)
         yield from select_predicates(replace(problem, typing=own), predicates)
     elif problem.typing.missing is None:
         with suppress(NotExplored, NotSearched):

@@ -1,0 +1,71 @@
+"""The general engine: IC3 searches in slices, and the table decides each of its guesses."""
+
+from collections.abc import Mapping
+from typing import Final
+
+from tlaverify.induction.engine.turns import Cost, note_progress, suspend_checkpoints
+from tlaverify.kernel.structs import replace
+from tlaverify.kernel.term import Symbol
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.traces.trace import Trace, Violated
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal
+from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals, Wait
+from tlaverify.search.invariance.stages.state import InferenceRun
+lazy from tlaverify.search.infer.ic3.search import Ic3Search, Lemmas, NoLemmas
+
+SLICE: Final = 0.25
+"""The nominal seconds between two updates of the progress line."""
+_CELLS_AT_ONCE: Final = 4
+"""After so many, a guess counts as progress.  A large table must not be cut off while all its cells succeed."""
+
+
+def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
+    model = run.shared.proved
+    yield Wait(Cost.WRITTEN)
+    problem = replace(run.problem, typing=run.shared.typing or run.problem.typing)
+    search = run.ic3 = Ic3Search(problem, run.shared.circuits, model.whole.taken, run.prover.options.seed)
+    while True:
+        with suspend_checkpoints():
+            found = search.advance(model.statements, SLICE)
+        if found is NoLemmas.EXHAUSTED:
+            return
+        if isinstance(found, Trace):
+            raise Violated(found)
+        run.on_status(search.progress)
+        if isinstance(found, Lemmas):
+            import os
+            import time
+
+            from tlaverify.language.semantics.printing import ONE_LINE, show
+            D = os.environ.get("D")
+            if D: print(f"[{time.process_time():.1f}] LEMMAS", run.problem.name, search.progress, found.is_stable, len(found.formulas), flush=True)
+            if D == "2":
+                for f in found.formulas: print("    ", " ".join(show(f, ONE_LINE).split())[:400])
+            if found.is_stable:
+                yield Wait(Cost.PROOF)
+            search.reject((yield from _propose(run, found)))
+        yield Wait(Cost.WRITTEN)
+
+
+def _propose(run: InferenceRun, found: Lemmas) -> Proposals[Mapping[Symbol, Value] | None]:
+    """If the guess is not proved, return the constants of the table's counterexample, if it has one."""
+    wrap = run.shared.proved.whole.wrap_predicate
+    needs = {row and wrap(row): tuple(map(wrap, own)) for row, own in found.premises.items()}
+    lemmas = LemmaProposal(tuple(map(wrap, found.formulas)), needs, families=found.families)
+    budget = Cost.FULL_PROOF if found.is_stable else Cost.WRITTEN
+    entry = yield Proposal(replace(run.problem, typing=found.typing), lemmas, budget, Aim.ENTRY)
+    proof = entry.proof
+    run.on_stage("proving it for constants of every size")
+    failed = None
+    while failed is None and (keys := proof.graph.list_open_cells()[:_CELLS_AT_ONCE]):
+        failed = proof.prove_cells(budget, keys, locate=True)
+        if failed is None:
+            note_progress()
+    if failed is None:
+        yield replace(entry.again, aim=Aim.PROOF)
+        return None
+    counterexample = proof.prover.refute_cell(proof, failed)
+    import os
+    import time
+    if os.environ.get("D"): print(f"[{time.process_time():.1f}] REJECTED", failed, counterexample and {c.name: len(v) if isinstance(v, frozenset) else v for c, v in counterexample.constants.items()}, flush=True)
+    return counterexample.constants if counterexample else None
