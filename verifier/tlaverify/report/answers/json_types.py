@@ -185,6 +185,8 @@ class InvariantJson:
              not searched: no search could begin.
     unsaid   assumptions that nothing states and that may be meant.
     refused  why no search could begin.
+    holds_for  the model's constants in words, if only for these the property is known to be inductive with
+             the lemmas.
     """
 
     result: Annotated[str, _Results]
@@ -200,6 +202,7 @@ class InvariantJson:
     trace: ViolationJson | None = None
     model: ModelJson | None = None
     refused: Sequence[str] = ()
+    holds_for: str | None = field(default=None, metadata=OPTIONAL)
 
 
 @dataclass(frozen=True, slots=True)
@@ -358,6 +361,7 @@ def _add_search(invariant: InvariantJson, problem: Problem, outcome: Inference) 
         if isinstance(outcome, Inconclusive) and outcome.open
         else None,
         proof=_describe_proof(outcome) if isinstance(outcome, Synthesised) else None,
+        holds_for=outcome.holds_for or None if isinstance(outcome, Inconclusive) else None,
     )
 
 

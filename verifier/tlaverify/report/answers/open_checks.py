@@ -5,6 +5,7 @@ from textwrap import shorten
 from typing import Final
 
 from tlaverify.kernel.term import Symbol
+from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.evaluate.values import Value, to_text
 from tlaverify.report.answers.retries import NAME_PREDICATE, suggest_handover, suggest_retries
@@ -91,6 +92,8 @@ def explain_failure(name: str, attempt: ProofAttempt) -> str:
         return refusal.message + next(places, "")
     if temporal is not None and temporal.missing:
         return f"it {temporal.missing}" if temporal.fairness or temporal.finite else temporal.missing
+    if isinstance(outcome, Inconclusive) and outcome.holds_for:
+        return f"with {plural(len(outcome.lemmas), 'lemma')}, it is inductive for {outcome.holds_for}, but other sizes are open"
     if isinstance(outcome, Inconclusive):
         why = "the budget ran out" if outcome.spent else "no inductive invariant was found"
         if (step := outcome.open) is None:

@@ -19,6 +19,7 @@ from tlaverify.search.answers.answer import (
     OpenAttempt,
     ProvedAttempt,
 )
+lazy from tlaverify.search.invariance.outcome import Inconclusive
 
 _MAX_SCOPE: Final = 80
 """A row leaves a longer description of the guesses to its list of assumptions."""
@@ -137,6 +138,9 @@ def _no_proof(answer: CheckAnswer) -> str:
         return f"; not proved: {answer.attempt.objection}"
     if isinstance(answer.attempt, FailedAttempt) and answer.attempt.proved_for:
         return f"; proved only for {', '.join(show(f, ONE_LINE) for f in answer.attempt.proved_for)}"
+    outcome = answer.attempt and answer.attempt.outcome
+    if isinstance(outcome, Inconclusive) and outcome.holds_for:
+        return f"; holds for {outcome.holds_for}; not proved for every size"
     needs_proof = answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)
     tried = needs_proof and (answer.attempt or answer.finding.coverage.states)
     return f"; not proved{_missing(answer, ':')}" if tried else ""

@@ -32,6 +32,7 @@ from tlaverify.search.answers.answer import OpenAttempt, ProofAttempt, RefusedAt
 from tlaverify.search.answers.findings import RunFindings
 lazy from tlaverify.induction.question.context import QuestionContext
 lazy from tlaverify.search.answers.ask import InvariantSearch
+lazy from tlaverify.search.answers.fixed import find_fixed_invariant
 lazy from tlaverify.search.answers.narrowing import Narrowing
 lazy from tlaverify.search.answers.premises import ProofPremises
 lazy from tlaverify.search.answers.properties import PropertySearch
@@ -58,6 +59,8 @@ _NARROWING_SHARE: Final = 0.05
 
 It is small, because most of them stay open.
 """
+_MODEL_SHARE: Final = 0.4
+"""The further share in which they are tried for the constants of a model that is too large to explore."""
 _LATE_WEIGHT: Final = 3
 """A temporal property gets a third of the time of an invariant's search.  It is less likely to be proved."""
 _PROPERTY_DELAY: Final = 20.0
@@ -162,6 +165,25 @@ class ProofJobs:
         scheduler = Scheduler(_NARROWING_SHARE * self._options.budget)
         for check in checks:
             scheduler.add(ScheduledJob(partial(run, check), shares="lemmas"))
+        scheduler.run()
+
+    def settle_for_model(self, checks: Sequence[Check]) -> None:
+        """For open invariants whose model has too many states, search for a proof for its constants."""
+
+        def run(check: Check) -> None:
+            attempt = self._known.attempts[check]
+            if not isinstance(attempt, OpenAttempt) or attempt.proved_for or check.formula is None:
+                return
+            if (inference := self.search.find_run(check.formula)) and (
+                found := find_fixed_invariant(inference, check.name)
+            ):
+                self._known.attempts[check] = replace(attempt, outcome=found, objection="", assumptions=())
+
+        budget = self._options.budget
+        scheduler = Scheduler(_MODEL_SHARE * budget)
+        for check in checks:
+            if check.kind is CheckKind.INVARIANT and self._known.get_finding(check).status is Status.TRUE_SO_FAR:
+                scheduler.add(ScheduledJob(partial(run, check), shares="lemmas"))
         scheduler.run()
 
     def _make_job(self, check: Check, named: bool) -> ScheduledJob:

@@ -128,6 +128,7 @@ class _Session:
             known.explore(known.max_states, known.stretch(_NAMED_SECONDS if only_named else EAGER_SECONDS))
         jobs.release_traces()
         jobs.narrow([c for c in known.checks if known.is_open(c) or known.fails_elsewhere(c)])
+        jobs.settle_for_model(list(filter(known.is_open, known.checks)))
         self._offer_withheld()
 
         cannot_pass = known.has_failed() or known.must_stay_open()

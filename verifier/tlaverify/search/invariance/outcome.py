@@ -138,6 +138,7 @@ class Inconclusive(Struct, frozen=True):
     proof        a proof with these lemmas, some of whose steps are false.
     proved       the proved invariants that exclude a counterexample to the goal, as far as splicing tells.
     obstacle     without an open step: where the proof fails, as a clause about the goal.
+    holds_for    the model's constants in words, if the goal and the lemmas are inductive for these.
     """
 
     lemmas: tuple[Conjunct, ...]
@@ -147,6 +148,7 @@ class Inconclusive(Struct, frozen=True):
     proof: InvariantProof | None = None
     proved: tuple[Conjunct, ...] = ()
     obstacle: str = ""
+    holds_for: str = ""
 
 
 class Falsified(Struct, frozen=True):

@@ -31,9 +31,12 @@ from tlaverify.search.infer.ic3.vocabulary import (
 )
 
 _TEXT_COST: Final = 115
-_QUANTIFIED_COST: Final = 130
+_QUANTIFIED_COST: Final = 170
+"""A quantifier is harder for the prover than two more variables, and it more often fits by accident."""
 _COUNTER_COST: Final = 200
 """For ``counter = i``.  A comparison says as much, and generalises better."""
+_MAX_PARTS: Final = 6
+"""The comparisons in one atom.  A longer guard may stay true, too, but the prover seldom follows why."""
 _MAX_WIDENED: Final = 400
 """For one quantifier.  The cheapest literals come first."""
 
@@ -55,7 +58,8 @@ def collect_atoms(
     add_number_atoms(vocabulary, parts, text, numerals_in(system, [system.init, system.next, *goals]))
     for formula in text.formulas:
         cost = _TEXT_COST if sorts.reads_state(formula) else SIDE_COST
-        vocabulary.add_atom(formula, cost + PART_COST * max(0, _count_parts(formula, system) - 1))
+        if (count := _count_parts(formula, system)) <= _MAX_PARTS:
+            vocabulary.add_atom(formula, cost + PART_COST * max(0, count - 1))
     _add_projections(vocabulary, parts)
     _add_widened(vocabulary, text.searches)
     for sort in sorts.used:  # looking up a type may have added one
@@ -133,6 +137,7 @@ def _add_widened(vocabulary: Vocabulary, searches: Sequence[tuple[Apply, list[Te
     atoms.sort(key=lambda pair: pair[1].cost)
     bases = {sort: sorts.find_member_sort(sort) for sort in sorts.used}
     members = [(sorts.make_variable(base), sorts.make_variable(sort)) for sort, base in bases.items() if base]
+    members = [pair for pair in members if not sorts.is_powerset(sorts.of[pair[1].op])]
     selections = [(member, [builtin("\\in", member, quorum)]) for member, quorum in members]
     for variable, conditions in searches:
         constant = [one for one in conditions if not variables_in(one, sorts.definitions)]
@@ -156,7 +161,7 @@ def _read_cube(vocabulary: Vocabulary, first: Symbol, conditions: Sequence[Term]
     variables = list(dict.fromkeys([first, *(v for one in conditions for v in free_variables(one))]))
     literals = []
     for condition in conditions:
-        if (number := vocabulary.add_atom(condition, _QUANTIFIED_COST + PART_COST)) is None:
+        if (number := vocabulary.add_atom(condition, _TEXT_COST + PART_COST)) is None:
             return None
         own = free_variables(vocabulary.sorts.require_entries(negation(condition) if is_builtin(condition, "~") else condition))
         literals.append(Literal(number, tuple(map(variables.index, own))))

@@ -52,14 +52,16 @@ class _Obligation(NamedTuple):
 class Frames:
     """One search in one instance.
 
+    larger  the samples of another instance, in which a proposal must be true, too.
     top     the number of the last frame.
     levels  for each lemma, the last frame that has it.
     """
 
-    def __init__(self, supports: Supports, samples: Samples, proposer: Proposer) -> None:
+    def __init__(self, supports: Supports, samples: Samples, proposer: Proposer, larger: Samples | None) -> None:
         self._supports: Final = supports
         self._queries: Final[Queries] = supports.queries
         self._samples: Final = samples
+        self._larger: Final = larger
         self._proposer: Final = proposer
         self._literals: Final = supports.queries.literals
         self._helpers = 0
@@ -154,7 +156,7 @@ class Frames:
     def _is_plausible(self, cube: Cube) -> bool:
         """Whether neither a sample nor an initial state satisfies the cube."""
         try:
-            if self._samples.find_example(cube):
+            if self._samples.find_example(cube) or (self._larger and self._larger.find_example(cube)):
                 return False
             if initial := self._queries.find_initial_example(cube):
                 self._samples.add(initial)

@@ -49,6 +49,13 @@ class Growth:
         usual = sizes.resize({c: max(size, SIZES[-1]) for c, size in sizes.constants})
         return self._open_all([nearer, *self._chooser.list_wider(sizes), *single, joined, usual])
 
+    def list_smaller(self, refuting: Mapping[Symbol, Value] | None) -> Iterator[InstanceCircuit]:
+        """The instance of the table's counterexample, if the current one is at least as large in all respects."""
+        sizes = self.current.sized.sizes
+        wanted = self._chooser.measure(refuting or {})
+        is_smaller = all(wanted.get(constant, size) <= size for constant, size in sizes.constants)
+        return self._open_all([sizes.resize(wanted)] if is_smaller else [])
+
     def _open_all(self, candidates: Iterable[Sizes]) -> Iterator[InstanceCircuit]:
         seen: set[Hashable] = {self.current.sized.key}
         for sizes in candidates:
@@ -59,7 +66,7 @@ class Growth:
     def _fit(self, sizes: Sizes) -> InstanceCircuit | None:
         """The instance with these sizes, or with larger sets if the assumptions need them."""
         candidates = [sizes]
-        for extra in range(1, _MAX_EXTRA + 1) if self._chooser.unknown and self._model is None else ():
+        for extra in range(1, _MAX_EXTRA + 1) if self._model is None else ():
             candidates += (sizes.resize({c: size + extra}) for c, size in sizes.constants)
             candidates.append(sizes.resize({c: size + extra for c, size in sizes.constants}))
         with suppress(NotExplored, GaveUp, *TOO_LARGE):

@@ -11,6 +11,7 @@ from typing import Final
 
 from msgspec import Struct
 
+from tlaverify.encodings.finite.circuit import TRUE
 from tlaverify.induction.engine.turns import get_seconds_spent
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.induction.problem.families import guess_facts_for_lemmas, guess_family_operator_facts
@@ -94,7 +95,7 @@ class Ic3Search:
         self._model: Final = model
         self._proved: Sequence[Term] = ()
         self._refuting: Mapping[Symbol, Value] | None = None
-        self._size = "a first instance"
+        self._circuit: InstanceCircuit | None = None
         self._frames: Frames | None = None
         self._writer: Writer | None = None
         self._last: list[Term] = []
@@ -102,9 +103,10 @@ class Ic3Search:
 
     @property
     def progress(self) -> str:
+        size = self._circuit.sized.description if self._circuit else "a first instance"
         if self._frames is None:
-            return f"sampling states for {self._size}"
-        return f"looking for lemmas for {self._size}: frame {self._frames.top}, {len(self._frames.levels)} so far"
+            return f"sampling states for {size}"
+        return f"looking for lemmas for {size}: frame {self._frames.top}, {len(self._frames.levels)} so far"
 
     @property
     def has_samples(self) -> bool:
@@ -152,8 +154,9 @@ class Ic3Search:
                     yield from self._grow(growth, typing)
                     return None
                 except Reachable as reached:
-                    circuit = growth.current
                     path = reached.path
+                circuit = self._circuit
+                assert circuit is not None
                 if untyped := find_untyped(circuit.machine, path):
                     choice.replace_false([fact.formula for fact in choice.facts if fact.variable in untyped])
                 elif system is not whole:  # a trace needs all variables
@@ -190,22 +193,27 @@ class Ic3Search:
         return replay_path(circuit.machine, shorter, goal)
 
     def _grow(self, growth: Growth, typing: Typing) -> _Steps[None]:
-        blueprint = growth.circuits.blueprint
-        self._writer = Writer(self._problem.system, blueprint.vocabulary, self._taken)
+        self._writer = Writer(self._problem.system, growth.circuits.blueprint.vocabulary, self._taken)
         seeds = growth.circuits.seeds.get(self._problem.searched, [])
         for _ in range(_MAX_INSTANCES):
-            supports, seeds = yield from self._solve(growth.current, typing, seeds)
+            queries, seeds, graph = yield from self._solve(growth.current, typing, seeds)
             growth.circuits.seeds[self._problem.searched] = seeds
-            if (graph := (yield from supports.minimise(seeds))) is None:
-                return
-            lemmas = self._write_lemmas(graph, typing, supports.queries)
+            lemmas = self._write_lemmas(graph, typing, queries)
             self._last = [lemma for lemma in lemmas.formulas if lemma not in self._proved]
-            if (yield from self._move_to_failure(growth, growth.list_small(), graph, typing)):
-                continue
-            yield lemmas
-            if not (yield from self._move_to_failure(growth, growth.list_larger(self._refuting), graph, typing)):
+            larger = yield from self._find_failure(growth.list_small(), graph, typing)
+            if larger is None:
+                yield lemmas
+                # A corner case, such as a single process, may need lemmas that larger instances do without.
+                if smaller := (yield from self._find_failure(growth.list_smaller(self._refuting), graph, typing)):
+                    _, _, more = yield from self._solve(smaller, typing, seeds, growth.current)
+                    graph = {target: [*graph.get(target, ()), *more.get(target, ())] for target in graph | more}
+                    lemmas = self._write_lemmas(graph, typing, queries)
+                    yield lemmas
+                larger = yield from self._find_failure(growth.list_larger(self._refuting), graph, typing)
+            if larger is None:
                 yield replace(lemmas, is_stable=True)
                 return
+            growth.current = larger
 
     def _open_queries(self, circuit: InstanceCircuit, typing: Typing) -> Queries:
         problem = self._problem
@@ -213,24 +221,34 @@ class Ic3Search:
         return Queries(circuit.machine, circuit.literals, Claim(problem.searched, problem.steps, typing.facts, proved))
 
     def _solve(
-        self, circuit: InstanceCircuit, typing: Typing, seeds: Sequence[Cube]
-    ) -> _Steps[tuple[Supports, list[Cube]]]:
-        self._size = circuit.sized.description
+        self, circuit: InstanceCircuit, typing: Typing, seeds: Sequence[Cube], larger: InstanceCircuit | None = None
+    ) -> _Steps[tuple[Queries, list[Cube], Graph]]:
+        """All lemmas that are inductive in the instance, and the few that the goal needs.
+
+        larger  an instance whose samples the lemmas must admit, too.
+        """
+        self._circuit = circuit
         self._frames = None
         yield from circuit.ground_actions()
-        supports = Supports(self._open_queries(circuit, typing))
+        queries = self._open_queries(circuit, typing)
+        supports = Supports(queries)
         yield None
-        if supports.queries.find_initial([-supports.queries.good]) is None and supports.find(None, []) is not None:
-            return supports, []
-        if path := (yield from circuit.explore(supports.queries.good)):
-            raise Reachable(path)
-        self._frames = Frames(supports, circuit.samples, circuit.proposer)
-        return supports, (yield from self._frames.search(seeds))
+        found = []
+        if queries.find_initial([-queries.good]) or supports.find(None, []) is None:
+            if path := (yield from circuit.explore(queries.good)):
+                raise Reachable(path)
+            if larger is not None:
+                yield from larger.explore(TRUE)
+            self._frames = Frames(supports, circuit.samples, circuit.proposer, larger and larger.samples)
+            found = yield from self._frames.search(seeds)
+        if (graph := (yield from supports.minimise(found))) is None:
+            raise GaveUp
+        return queries, found, graph
 
-    def _move_to_failure(
-        self, growth: Growth, circuits: Iterator[InstanceCircuit], graph: Graph, typing: Typing
-    ) -> _Steps[bool]:
-        """Go on in the first of the instances in which the lemmas are not inductive; False if there is none."""
+    def _find_failure(
+        self, circuits: Iterator[InstanceCircuit], graph: Graph, typing: Typing
+    ) -> _Steps[InstanceCircuit | None]:
+        """The first of the instances in which the lemmas are not inductive."""
         lemmas = [cube for cube in graph if cube is not None]
         for circuit in circuits:
             with suppress(*_FAILURES):
@@ -238,18 +256,20 @@ class Ic3Search:
                 queries = self._open_queries(circuit, typing)
                 for cube in lemmas:
                     queries.install(cube)
-                is_initial = not queries.find_initial([-queries.good]) and not any(map(queries.find_initial_example, lemmas))
-                if not is_initial or Supports(queries).close(lemmas) is None:
-                    growth.current = circuit
-                    return True
+                if queries.find_initial([-queries.good]) or any(map(queries.find_initial_example, lemmas)):
+                    return circuit
+                if Supports(queries).close(lemmas) is None:
+                    return circuit
             yield None
-        return False
+        return None
 
     def _write_lemmas(self, graph: Graph, typing: Typing, queries: Queries) -> Lemmas:
         assert self._writer is not None
         cubes = [cube for cube in graph if cube is not None]
         formulas = self._writer.state_all(cubes)
         rows: list[tuple[Term | None, Collection[Premise]]] = [(t and formulas[t], own) for t, own in graph.items()]
+        for cube in cubes:
+            queries.install(cube)
         if (core := queries.find_premises_of_types(cubes)) is not None:
             rows.append((typing.formula, [one for one in (*queries.proved, *cubes) if one in core]))
         premises: dict[Term | None, list[Term]] = {}

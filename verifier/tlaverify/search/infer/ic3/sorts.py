@@ -91,6 +91,9 @@ class Sorts:
         """The sorts of the patterns that are just a variable."""
         return [self.of[one.op] for one in patterns if isinstance(one, Apply) and one.op in self.of]
 
+    def is_powerset(self, members: Term) -> bool:
+        return is_builtin(unfold_head(members, self.definitions), "SUBSET")
+
     def is_structure(self, members: Term) -> bool:
         """Whether the elements are sets or functions."""
         return is_builtin_of(self.strip_filters(members), ("SUBSET", "[->]", "Seq", "RECSET", "\\X", "UNION"))
@@ -129,7 +132,7 @@ class Sorts:
 
     def _is_family(self, members: Term, base: Term) -> bool:
         """A constant selection of subsets, such as the majorities, is a sort of its own."""
-        return self.is_fixed(members) and is_builtin(unfold_head(base, self.definitions), "SUBSET")
+        return self.is_fixed(members) and self.is_powerset(base)
 
     def list_bindings(self, bounds: Sequence[Bound]) -> list[dict[Symbol, Term]]:
         """Each choice of patterns for bound variables.  One without a pattern stays as it is."""

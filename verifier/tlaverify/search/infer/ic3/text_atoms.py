@@ -59,6 +59,7 @@ class TextAtoms:
         self.related: Final[dict[tuple[Term, ...], None]] = {}
 
     def read_case(self, case: Case) -> None:
+        case = self._eliminate_copies(case)
         for values in self._sorts.list_bindings(case.parameters):
             parts = [self._fold(substitute(part, values)) for part in case.parts]
             if _FALSE in parts:
@@ -69,6 +70,19 @@ class TextAtoms:
             self._hide_parameters(parts)
             for part in parts:
                 self.read_formula(part)
+
+    def _eliminate_copies(self, case: Case) -> Case:
+        """Replace each parameter that a guard such as ``voters[n] = vs`` equates with a set or a function."""
+        for bound in case.parameters:
+            own = ref(bound.symbol)
+            guards = (p for p in case.parts if is_builtin(p, "=") and not mentions_next(p, self._definitions))
+            values = (side for guard in guards if own in guard.args for side in guard.args)
+            value = next((one for one in values if bound.symbol not in one.free and self._sorts.reads_state(one)), None)
+            is_last = not any(b.domain and bound.symbol in b.domain.free for b in case.parameters)
+            if value is not None and is_last and bound.domain and self._sorts.is_structure(bound.domain):
+                parts = (substitute(part, {bound.symbol: value}) for part in (*case.parts, builtin("\\in", own, bound.domain)))
+                case = Case(case.action, tuple(b for b in case.parameters if b != bound), tuple(parts))
+        return case
 
     def _is_selective(self, test: Term) -> bool:
         return is_builtin(test, "\\in") and not self._sorts.is_fixed(test.args[1])

@@ -1,0 +1,76 @@
+"""Look for an invariant that holds for the constants of the TLC model, if its states are too many to list.
+
+Only the table of ``verify inductive --fixed-constants`` decides that it does.
+"""
+
+from collections.abc import Mapping
+from contextlib import suppress
+
+from tlaverify.induction.engine.turns import Cost, pause
+from tlaverify.induction.problem.problem import Problem
+from tlaverify.induction.question.context import QuestionContext
+from tlaverify.induction.question.subject import Subject
+from tlaverify.induction.table.options import InductiveOptions
+from tlaverify.induction.table.run import check_candidate
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.structs import replace
+from tlaverify.kernel.term import Symbol, Term
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.search.infer.ic3.search import Ic3Search, Lemmas, NoLemmas
+from tlaverify.search.invariance.outcome import Inconclusive
+from tlaverify.search.invariance.stages.from_ic3 import SLICE
+from tlaverify.search.invariance.stages.state import InferenceRun
+
+
+def find_fixed_invariant(run: InferenceRun, name: str) -> Inconclusive | None:
+    """The result of an open search, with lemmas that make the named invariant inductive in the model.
+
+    It runs in a job, and goes on with the lemmas and the circuits of that search.
+    """
+    problem = run.problem
+    shared = run.shared
+    if run.ic3 is None or not run.ic3.has_samples or (constants := _read_constants(problem)) is None:
+        return None
+    search = Ic3Search(problem, shared.circuits, shared.proved.whole.taken, run.prover.options.seed, constants)
+    # What is proved for every size may rest on assumptions, so the table gets all lemmas that it needs.
+    while isinstance(found := search.advance((), SLICE), Lemmas) or found is NoLemmas.PAUSED:
+        run.on_status(search.progress)
+        if isinstance(found, Lemmas) and not found.is_stable:
+            if held_for := _confirm(shared.context, problem, name, [found.typing.formula, *found.formulas]):
+                proof = shared.proved.propose_predicates(replace(problem, typing=found.typing), found.formulas)
+                return Inconclusive(tuple(proof.lemmas.values()), None, proof=proof, holds_for=held_for)
+            search.reject(None)
+        pause(Cost.PLAIN)
+    return None
+
+
+def _read_constants(problem: Problem) -> Mapping[Symbol, Value] | None:
+    system = problem.system
+    if not isinstance(system, SystemWithExamples):
+        return None
+    is_whole = all(constant in system.examples for constant in system.constants if not constant.arity)
+    return {**system.examples, **system.atoms} if is_whole else None
+
+
+def _identify(subject: Subject) -> tuple[Term, str]:
+    """A question that names its invariant may choose another specification or configuration."""
+    return subject.system.specification, subject.model.name if subject.model else ""
+
+
+def _confirm(context: QuestionContext, problem: Problem, name: str, lemmas: list[Term]) -> str:
+    """The constants for which the invariant is inductive with the lemmas; empty if the table does not say so."""
+    names = NamesAt(problem.system.module.scope)
+    question = replace(
+        context.question, properties=(name,), hints=(), lemmas=tuple(show(lemma, names=names) for lemma in lemmas)
+    )
+    options = InductiveOptions(context.roots, fixed_constants=True, fail_fast=True, status=context.status)
+    with suppress(DiagnosticError):  # the question for every size has its own answer
+        table = check_candidate(question, context.prover, options, context.workspace)
+        if table.interrupted:
+            raise KeyboardInterrupt
+        if table.passes and not table.bounds and _identify(table.subject) == _identify(context.subject):
+            return table.scope.constants.describe() or "the module as written"
+    return ""
