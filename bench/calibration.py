@@ -33,6 +33,7 @@ PARTS = {
     "gates": (Operation.GROUND_FORMULA, Operation.GATE),
     "SAT": (Operation.SAT_PROPAGATION,),
     "learner": (Operation.LEARNER_NODE,),
+    "samples": (Operation.SIMULATED_GATE, Operation.WORD),
     "proof text": (Operation.PROOF_CHARACTER,),
     "solvers": (Operation.SOLVER_MICROSECOND,),
 }

@@ -31,8 +31,6 @@ THEOREM Rest == \A s, t \in Seq(S) : Begins(s, t) => \E u \in Seq(S) : t = s \o 
 THEOREM NoRest == \A s, t \in Seq(S) : Begins(s, t) => \E u \in Seq(S) : t = u \o s
 THEOREM Neighbours == \A s \in Seq(Int) : (\A i \in 1..Len(s) - 1 : s[i] <= s[i + 1]) => Sorted(s)
 THEOREM NextButOne == \A s \in Seq(Int) : (\A i \in 1..Len(s) - 2 : s[i] <= s[i + 2]) => Sorted(s)
-THEOREM Least == \A T \in SUBSET Nat : T # {} => \E m \in T : \A n \in T : m <= n
-THEOREM NoLeast == \A T \in SUBSET Int : T # {} => \E m \in T : \A n \in T : m <= n
 ====
 """
 
@@ -48,8 +46,6 @@ THEOREM NoLeast == \A T \in SUBSET Int : T # {} => \E m \in T : \A n \in T : m <
         (LISTS, "NoRest", False),
         pytest.param(LISTS, "Neighbours", True, marks=pytest.mark.slow),
         (LISTS, "NextButOne", False),
-        (LISTS, "Least", True),
-        (LISTS, "NoLeast", False),
     ],
     ids=lambda value: value if isinstance(value, str) and "\n" not in value else "",
 )

@@ -93,7 +93,8 @@ def explain_failure(name: str, attempt: ProofAttempt) -> str:
     if temporal is not None and temporal.missing:
         return f"it {temporal.missing}" if temporal.fairness or temporal.finite else temporal.missing
     if isinstance(outcome, Inconclusive) and outcome.holds_for:
-        return f"with {plural(len(outcome.lemmas), 'lemma')}, it is inductive for {outcome.holds_for}, but other sizes are open"
+        lemmas = plural(len(outcome.lemmas), "lemma")
+        return f"with {lemmas}, it is inductive for {outcome.holds_for}, but other sizes are open"
     if isinstance(outcome, Inconclusive):
         why = "the budget ran out" if outcome.spent else "no inductive invariant was found"
         if (step := outcome.open) is None:

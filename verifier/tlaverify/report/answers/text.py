@@ -101,7 +101,9 @@ def _stuck_lines(problem: Problem, stuck: Inconclusive, width: int) -> Iterator[
     yield ""
     name = goal_name(problem)
     if stuck.holds_for:
-        yield from textwrap.wrap(f"{name} holds for {stuck.holds_for}: it is inductive there with these lemmas", width)
+        yield from textwrap.wrap(
+            f"{name} holds for {stuck.holds_for}: it is inductive there with these lemmas", width
+        )
         return
     why = "the budget ran out" if stuck.spent else "no invariant was found"
     why = "interrupted" if stuck.interrupted else why

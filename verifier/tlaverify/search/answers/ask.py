@@ -89,7 +89,9 @@ class InvariantSearch(Struct, dict=True):
 
     def find_run(self, formula: Term) -> InferenceRun | None:
         """The first search for an invariant that has stayed open.  Later ones may assume more."""
-        return next((shared.runs[formula] for shared in self._shared.values() if formula in shared.runs), None)
+        return next(
+            (shared.runs[formula] for shared in self._shared.values() if formula in shared.runs), None
+        )
 
     def describe_progress(self, formula: Term) -> str:
         """Where the search for an invariant stands, as a clause; empty if it has not begun."""

@@ -34,13 +34,17 @@ def find_fixed_invariant(run: InferenceRun, name: str) -> Inconclusive | None:
     shared = run.shared
     if run.ic3 is None or not run.ic3.has_samples or (constants := _read_constants(problem)) is None:
         return None
-    search = Ic3Search(problem, shared.circuits, shared.proved.whole.taken, run.prover.options.seed, constants)
+    search = Ic3Search(
+        problem, shared.circuits, shared.proved.whole.taken, run.prover.options.seed, constants
+    )
     # What is proved for every size may rest on assumptions, so the table gets all lemmas that it needs.
     while isinstance(found := search.advance((), SLICE), Lemmas) or found is NoLemmas.PAUSED:
         run.on_status(search.progress)
         if isinstance(found, Lemmas) and not found.is_stable:
             if held_for := _confirm(shared.context, problem, name, [found.typing.formula, *found.formulas]):
-                proof = shared.proved.propose_predicates(replace(problem, typing=found.typing), found.formulas)
+                proof = shared.proved.propose_predicates(
+                    replace(problem, typing=found.typing), found.formulas
+                )
                 return Inconclusive(tuple(proof.lemmas.values()), None, proof=proof, holds_for=held_for)
             search.reject(None)
         pause(Cost.PLAIN)
@@ -61,10 +65,13 @@ def _identify(subject: Subject) -> tuple[Term, str]:
 
 
 def _confirm(context: QuestionContext, problem: Problem, name: str, lemmas: list[Term]) -> str:
-    """The constants for which the invariant is inductive with the lemmas; empty if the table does not say so."""
+    """The constants for which the table finds the invariant inductive with the lemmas; else empty."""
     names = NamesAt(problem.system.module.scope)
     question = replace(
-        context.question, properties=(name,), hints=(), lemmas=tuple(show(lemma, names=names) for lemma in lemmas)
+        context.question,
+        properties=(name,),
+        hints=(),
+        lemmas=tuple(show(lemma, names=names) for lemma in lemmas),
     )
     options = InductiveOptions(context.roots, fixed_constants=True, fail_fast=True, status=context.status)
     with suppress(DiagnosticError):  # the question for every size has its own answer

@@ -182,7 +182,10 @@ class ProofJobs:
         budget = self._options.budget
         scheduler = Scheduler(_MODEL_SHARE * budget)
         for check in checks:
-            if check.kind is CheckKind.INVARIANT and self._known.get_finding(check).status is Status.TRUE_SO_FAR:
+            if (
+                check.kind is CheckKind.INVARIANT
+                and self._known.get_finding(check).status is Status.TRUE_SO_FAR
+            ):
                 scheduler.add(ScheduledJob(partial(run, check), shares="lemmas"))
         scheduler.run()
 

@@ -7,8 +7,9 @@ checks the written proof, so nothing in this package is trusted.
     checked      checks the module of a finished proof
     proposal     what a source of lemmas yields, and the feedback that it gets
     decide       the one loop that proves the cells of proposals
+    turns        lets the engines of a goal take turns
     candidates   proposes formulas or types again and again, without those that the prover rejects
-    stages       the sources, in the order in which they are tried
+    stages       the sources, and the engines that they form
 
 ``stages.infer`` is the entry point.
 """

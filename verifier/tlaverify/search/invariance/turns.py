@@ -1,4 +1,4 @@
-"""Let the engines of a goal take turns.  Nothing in the specification decides their order.
+"""Let the engines of a goal take turns.
 
 The engine that has spent least since its last proof goes next.  All goals of a model share these accounts, so
 the engine that suits the model soon gets most of the time.
@@ -7,7 +7,7 @@ the engine that suits the model soon gets most of the time.
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack
-from typing import Final
+from typing import Final, NamedTuple
 
 from tlaverify.induction.engine.trace import TRACE
 from tlaverify.induction.engine.turns import get_seconds_spent, pause
@@ -21,8 +21,21 @@ from tlaverify.search.invariance.proposal import Proposals, Wait
 _FIRST_SLICE: Final = 2.0
 """The nominal seconds by which the first engine is ahead.  They suffice for most small protocols."""
 
-type Engine = Iterator[tuple[str, Proposals[None]]]
-"""Sources that follow each other, each with its name in ``--trace`` and ``--without``."""
+
+class Source(NamedTuple):
+    """A part of an engine.
+
+    name   as in ``--trace`` and ``--without``.
+    share  how many of its seconds count as one.
+    """
+
+    name: str
+    proposals: Proposals[None]
+    share: float
+
+
+type Engine = Iterator[Source]
+"""Sources that follow each other."""
 
 
 class _RunningEngine:
@@ -30,10 +43,11 @@ class _RunningEngine:
 
     def __init__(self, goal: str, sources: Engine) -> None:
         self._goal: Final = goal
-        self._sources: Final = (pair for pair in sources if pair[0] not in TRACE.without)
-        self._current: tuple[str, Proposals[None]] | None = None
+        self._sources: Final = (source for source in sources if source.name not in TRACE.without)
+        self._current: Source | None = None
         self._seconds = 0.0
         self.cost: float | None = None
+        self.share = 1.0
         self.is_exhausted = False
 
     def advance(self, model: GraphView) -> Synthesised | None:
@@ -42,10 +56,11 @@ class _RunningEngine:
         if self._current is None:
             self.is_exhausted = True
             return None
+        self.share = self._current.share
         began = get_seconds_spent()
         result = "failed"
         try:
-            found = decide_proposals(model, self._current[1])
+            found = decide_proposals(model, self._current.proposals)
             if isinstance(found, Synthesised):
                 result = "proved"
             elif found is not None:
@@ -62,9 +77,8 @@ class _RunningEngine:
 
     def close(self, result: str = "failed") -> None:
         if self._current is not None:
-            name, source = self._current
-            source.close()  # it may wait inside a ``with``
-            TRACE.record(self._goal, name, self._seconds, result)
+            self._current.proposals.close()  # it may wait inside a ``with``
+            TRACE.record(self._goal, self._current.name, self._seconds, result)
         self._current = None
         self._seconds = 0.0
 
@@ -76,7 +90,11 @@ class Turns:
         self._fruitless: Final[defaultdict[str, float]] = defaultdict(float)
 
     def take(
-        self, model: GraphView, goal: str, engines: Mapping[str, Engine], before_turn: Callable[[], Synthesised | None]
+        self,
+        model: GraphView,
+        goal: str,
+        engines: Mapping[str, Engine],
+        before_turn: Callable[[], Synthesised | None],
     ) -> Synthesised | None:
         """Run the engines until one proves the goal, or all are exhausted.
 
@@ -87,7 +105,10 @@ class Turns:
             self._fruitless.setdefault(name, _FIRST_SLICE)
 
         def choose() -> str:
-            return min(running, key=lambda name: self._fruitless[name] + (running[name].cost or 0.0))
+            return min(
+                running,
+                key=lambda name: self._fruitless[name] + (running[name].cost or 0.0) / running[name].share,
+            )
 
         with ExitStack() as stack:
             for engine in running.values():
@@ -109,5 +130,7 @@ class Turns:
     def _advance(self, model: GraphView, name: str, engine: _RunningEngine) -> Synthesised | None:
         began = get_seconds_spent()
         found = engine.advance(model)
-        self._fruitless[name] = 0.0 if found else self._fruitless[name] + get_seconds_spent() - began
+        self._fruitless[name] = (
+            0.0 if found else self._fruitless[name] + (get_seconds_spent() - began) / engine.share
+        )
         return found

@@ -44,20 +44,14 @@ from tlaverify.search.proof_search.strategies.constructions import (
     try_constructions,
     try_picks,
 )
-from tlaverify.search.proof_search.strategies.finiteness import prove_finiteness
 from tlaverify.search.proof_search.strategies.frames import add_frames
-from tlaverify.search.proof_search.strategies.induction import induct_over_sequences, prove_by_induction
+from tlaverify.search.proof_search.strategies.induction import prove_by_induction
 from tlaverify.search.proof_search.strategies.inner_recursion import prove_by_inner_recursion
 from tlaverify.search.proof_search.strategies.instances import add_instances
 from tlaverify.search.proof_search.strategies.invariance import prove_invariance
-from tlaverify.search.proof_search.strategies.lemmas import apply_lemmas, prove_by_premises, use_in_next_state
+from tlaverify.search.proof_search.strategies.lemmas import prove_by_premises, use_in_next_state
 from tlaverify.search.proof_search.strategies.liveness import prove_by_ranking_function, prove_liveness
-from tlaverify.search.proof_search.strategies.parts import (
-    split_into_parts,
-    split_primed_conjunction,
-    split_properties,
-)
-from tlaverify.search.proof_search.strategies.smallest import pick_smallest
+from tlaverify.search.proof_search.strategies.parts import split_into_parts, split_primed_conjunction
 from tlaverify.search.proof_search.strategies.step_lemma import prove_by_step_lemma
 from tlaverify.search.proof_search.strategies.witnesses import try_witnesses
 from tlaverify.search.proof_search.unused_steps import drop_unused_steps
@@ -70,7 +64,6 @@ STRATEGIES: Final[_Strategies] = {
     prove_by_step_lemma: {Level.TEMPORAL},
     spell_out_fairness: {Level.TEMPORAL},
     prove_invariance: {Level.TEMPORAL},
-    split_properties: {Level.TEMPORAL},
     propose_bridges: {Level.TEMPORAL},
     prove_liveness: {Level.TEMPORAL},
     prove_by_ranking_function: {Level.TEMPORAL},
@@ -81,15 +74,11 @@ STRATEGIES: Final[_Strategies] = {
     split_primed_conjunction: {Level.ACTION},
     use_in_next_state: {Level.ACTION},
     add_instances: _ANY,
-    prove_finiteness: _NOT_TEMPORAL,
     try_witnesses: _NOT_TEMPORAL,
     try_constructions: _NOT_TEMPORAL,
-    pick_smallest: {Level.CONSTANT},
-    apply_lemmas: {Level.CONSTANT},
     prove_by_inner_recursion: {Level.CONSTANT},
     prove_by_induction: {Level.CONSTANT, Level.STATE},
     split_into_parts: _NOT_TEMPORAL,
-    induct_over_sequences: {Level.CONSTANT},
     try_picks: _NOT_TEMPORAL,
 }
 """The strategies in the order in which they are tried, each with the levels of the goals that it gets."""
@@ -99,7 +88,7 @@ _CONSTRUCTIVE: Final[_Strategies] = dict.fromkeys(
 )
 """For a goal that combines witnesses, these come before any long query."""
 
-_SPECULATIVE: Final[tuple[Strategy, ...]] = (prove_by_induction, induct_over_sequences)
+_SPECULATIVE: Final[tuple[Strategy, ...]] = (prove_by_induction,)
 _SPECULATIVE_SHARE: Final = 0.3
 """Share of the remaining budget for one attempt of a strategy that may produce false subgoals.
 

@@ -114,7 +114,9 @@ class ActionGrounder:
                 return None
             keys, _ = grounder.list_keys(members)
             for key, test in keys.items():
-                longer.append(({**values, bound.symbol: key}, grounder.combine.all_of((guard, two_valued(test)))))
+                longer.append(
+                    ({**values, bound.symbol: key}, grounder.combine.all_of((guard, two_valued(test))))
+                )
             if len(longer) > _MAX_INSTANCES:
                 return None
         return longer
@@ -129,7 +131,9 @@ class ActionGrounder:
         circuit = self._circuit
         grounder = states.grounder
         count = len(circuit.inputs)
-        guard, after = StepBuilder(grounder, [*states.now.state], {**states.now.state}).build(formula, {**values})
+        guard, after = StepBuilder(grounder, [*states.now.state], {**states.now.state}).build(
+            formula, {**values}
+        )
         guard = grounder.combine.all_of((given, guard))
         if guard.fails == TRUE:
             return None
@@ -158,13 +162,19 @@ class ActionGrounder:
 
     def _solve_choices(self, action: GroundAction, guard: Lit) -> GroundAction:
         """Replace each choice that the guard determines by its definition, and list the others."""
-        solve = Substitution(self._circuit, solve_inputs(self._circuit, guard, {*self._list_inputs([guard])})).apply
+        solve = Substitution(
+            self._circuit, solve_inputs(self._circuit, guard, {*self._list_inputs([guard])})
+        ).apply
         changes = {latch: new for latch, value in action.changes.items() if (new := solve(value)) != latch}
         escapes = {variable: solve(lit) for variable, lit in action.escapes.items()}
         possible = solve(action.possible)
         enabled = solve(action.enabled)
         inputs = self._list_inputs([possible, enabled, *escapes.values(), *changes.values()])
-        return GroundAction(action.action, possible, enabled, escapes, changes, inputs=inputs, is_first=action.is_first)
+        return GroundAction(
+            action.action, possible, enabled, escapes, changes, inputs=inputs, is_first=action.is_first
+        )
 
     def _list_inputs(self, roots: Sequence[Lit]) -> list[Lit]:
-        return [node for node in list_cone(self._circuit, roots, self._latches) if not self._circuit.parts(node)]
+        return [
+            node for node in list_cone(self._circuit, roots, self._latches) if not self._circuit.parts(node)
+        ]

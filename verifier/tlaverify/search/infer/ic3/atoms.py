@@ -42,7 +42,11 @@ _MAX_WIDENED: Final = 400
 
 
 def collect_atoms(
-    system: TransitionSystem, sorts: Sorts, layouts: Sequence[Layout], cases: Sequence[Case], goals: Sequence[Term]
+    system: TransitionSystem,
+    sorts: Sorts,
+    layouts: Sequence[Layout],
+    cases: Sequence[Case],
+    goals: Sequence[Term],
 ) -> Vocabulary:
     """``goals`` includes the hints.  Raises one of TOO_LARGE."""
     text = TextAtoms(sorts)
@@ -68,7 +72,9 @@ def collect_atoms(
 
 
 def _count_parts(formula: Term, system: TransitionSystem) -> int:
-    return sum(is_builtin_of(term, ("\\in", "=", "<", "<=")) for term in reached_subterms([formula], system.own))
+    return sum(
+        is_builtin_of(term, ("\\in", "=", "<", "<=")) for term in reached_subterms([formula], system.own)
+    )
 
 
 def _list_value_sorts(sorts: Sorts, part: Layout) -> list[Term]:
@@ -83,7 +89,11 @@ def _add_latches(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
         # The value of a constant function mostly brings further variables into a lemma.
         is_constant = not variables_in(part.path, sorts.definitions) and not part.path.free
         tests = part.list_tests()
-        if part.patterns == (builtin("TRUE"), builtin("FALSE")) and part.form is Form.SCALAR and not part.exists:
+        if (
+            part.patterns == (builtin("TRUE"), builtin("FALSE"))
+            and part.form is Form.SCALAR
+            and not part.exists
+        ):
             tests = [part.path]
         for pattern, test in zip(part.patterns, tests, strict=False):
             cost = SIDE_COST if is_constant else PLAIN_COST
@@ -127,7 +137,9 @@ def _add_projections(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
             variables = tuple(range(len(sorts)))
             for count in range(1, len(sorts) + 1):
                 for hidden in combinations(variables, count):
-                    vocabulary.add_clause(Cube(sorts, (Literal(number, variables),)), hidden, _QUANTIFIED_COST)
+                    vocabulary.add_clause(
+                        Cube(sorts, (Literal(number, variables),)), hidden, _QUANTIFIED_COST
+                    )
 
 
 def _add_widened(vocabulary: Vocabulary, searches: Sequence[tuple[Apply, list[Term]]]) -> None:
@@ -138,7 +150,9 @@ def _add_widened(vocabulary: Vocabulary, searches: Sequence[tuple[Apply, list[Te
     bases = {sort: sorts.find_member_sort(sort) for sort in sorts.used}
     members = [(sorts.make_variable(base), sorts.make_variable(sort)) for sort, base in bases.items() if base]
     members = [pair for pair in members if not sorts.is_powerset(sorts.of[pair[1].op])]
-    selections = [(member, [builtin("\\in", member, quorum)]) for member, quorum in members]
+    selections: list[tuple[Apply, list[Term]]] = [
+        (member, [builtin("\\in", member, quorum)]) for member, quorum in members
+    ]
     for variable, conditions in searches:
         constant = [one for one in conditions if not variables_in(one, sorts.definitions)]
         if constant and constant != conditions:
@@ -163,15 +177,15 @@ def _read_cube(vocabulary: Vocabulary, first: Symbol, conditions: Sequence[Term]
     for condition in conditions:
         if (number := vocabulary.add_atom(condition, _TEXT_COST + PART_COST)) is None:
             return None
-        own = free_variables(vocabulary.sorts.require_entries(negation(condition) if is_builtin(condition, "~") else condition))
+        own = free_variables(
+            vocabulary.sorts.require_entries(negation(condition) if is_builtin(condition, "~") else condition)
+        )
         literals.append(Literal(number, tuple(map(variables.index, own))))
     return Cube(tuple(vocabulary.sorts.of[variable] for variable in variables), tuple(literals))
 
 
-def _extend(
-    cube: Cube, atoms: Sequence[tuple[int, Predicate]], has_own_variables: bool
-) -> Iterator[Cube]:
-    """The cube with one more literal about its first variable.  The other arguments are new, or the cube's."""
+def _extend(cube: Cube, atoms: Sequence[tuple[int, Predicate]], has_own_variables: bool) -> Iterator[Cube]:
+    """The cube with one more literal about its first variable.  Its other arguments are new or old."""
     taken = {literal.variables: literal.predicate for literal in cube.literals}
     for number, predicate in atoms:
         if has_own_variables:

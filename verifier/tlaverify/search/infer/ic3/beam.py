@@ -43,7 +43,9 @@ class Beam:
         offer = self._offer
         own = offer.costs[self._cubes].sum(axis=1)[cubes]
         elements = np.bitwise_or.reduce(offer.elements[self._cubes], axis=1)[cubes] | offer.elements[literals]
-        return np.asarray(own + offer.costs[literals] + VARIABLE_COST * np.bitwise_count(elements).astype(np.int64))
+        return np.asarray(
+            own + offer.costs[literals] + VARIABLE_COST * np.bitwise_count(elements).astype(np.int64)
+        )
 
     def _count_examples(self) -> NDArray[np.int64]:
         """For each cube and each cause."""
@@ -88,7 +90,9 @@ class Beam:
         found = ((self._reduce(done[n].tolist()), int(prices[n]), int(surcharges[n])) for n in order)
         return (one for one in found if self._is_new(frozenset(one[0])))
 
-    def _keep_best(self, counts: NDArray[np.int64], costs: NDArray[np.int64], is_gain: NDArray[np.bool_]) -> None:
+    def _keep_best(
+        self, counts: NDArray[np.int64], costs: NDArray[np.int64], is_gain: NDArray[np.bool_]
+    ) -> None:
         cubes, places = np.nonzero(is_gain)
         scores = counts[cubes, places] * _WEIGHTS[costs[cubes, places]]
         best = np.arange(len(scores))

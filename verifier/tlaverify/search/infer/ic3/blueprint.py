@@ -76,7 +76,7 @@ class Blueprint:
         self.cases: Final = split_actions(system)
 
     def size(self, sizes: Sizes, model: Mapping[Symbol, Value] | None = None) -> SizedInstance:
-        """``model`` has values for the constants, which take the place of their sizes.  Raises NotExplored."""
+        """``model`` has values for the constants, which replace their sizes.  Raises NotExplored."""
         return SizedInstance(self.chooser, self.chooser.choose(sizes, model), sizes)
 
     @cached_property

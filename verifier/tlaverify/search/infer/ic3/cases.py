@@ -69,7 +69,9 @@ def split_universal(formula: Term, definitions: Definitions) -> list[Term]:
     parts = []
     for body, bounds in universal_conjuncts(formula, definitions):
         used = body.free.union(*(bound.domain.free for bound in bounds if bound.domain))
-        needed = (b for b in bounds if b.symbol in used or not (b.domain and is_constant(b.domain, definitions)))
+        needed = (
+            b for b in bounds if b.symbol in used or not (b.domain and is_constant(b.domain, definitions))
+        )
         parts.append(forall(needed, body))
     return parts
 

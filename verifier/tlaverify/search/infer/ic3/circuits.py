@@ -63,7 +63,7 @@ class InstanceCircuit:
         return Exploration(self.walker, self._chance)
 
     def explore(self, good: Lit) -> Generator[None, None, Path | None]:
-        """Finish the walks, unless they meet a state that is not good or leave the types.  Returns that path."""
+        """Finish the walks, or else return a path that leaves the good states or the types."""
         exploration = self._exploration
         test = Layers(self.states.circuit, self.states.latches, [-good])
         tested = 0

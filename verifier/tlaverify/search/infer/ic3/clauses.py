@@ -1,7 +1,7 @@
 """A SAT solver for IC3's many small queries on one circuit.
 
-Unlike ``solvers.sat``, it takes clauses, and numbers only the nodes that it is asked about.  Most nodes of the
-circuit belong to atoms that no lemma uses, and each query would have to assign them.
+Unlike ``solvers.sat``, it takes clauses, and numbers only the nodes that it is asked about.  Most nodes
+of the circuit belong to atoms that no lemma uses, and each query would have to assign them.
 """
 
 from collections.abc import Iterable, Sequence

@@ -4,8 +4,8 @@ Frame i has the lemmas that hold in all states up to i steps from an initial one
 the cheapest proposal that can be made to hold there.  Only if none can, an unsat core gives the lemma, which
 keeps the method complete.  The search ends when the lemmas that are inductive together suffice for the claim.
 
-Sources: A. R. Bradley, "SAT-based model checking without unrolling", VMCAI 2011.  Z. Hassan, A. R. Bradley and
-F. Somenzi, "Better generalization in IC3", FMCAD 2013.
+Sources: A. R. Bradley, "SAT-based model checking without unrolling", VMCAI 2011.
+Z. Hassan, A. R. Bradley and F. Somenzi, "Better generalization in IC3", FMCAD 2013.
 """
 
 import heapq
@@ -57,7 +57,9 @@ class Frames:
     levels  for each lemma, the last frame that has it.
     """
 
-    def __init__(self, supports: Supports, samples: Samples, proposer: Proposer, larger: Samples | None) -> None:
+    def __init__(
+        self, supports: Supports, samples: Samples, proposer: Proposer, larger: Samples | None
+    ) -> None:
         self._supports: Final = supports
         self._queries: Final[Queries] = supports.queries
         self._samples: Final = samples
@@ -209,7 +211,10 @@ class Frames:
         """Quantify the latches that no step can reach, and drop each literal that is not needed for that."""
         offer = self._proposer.offer
         vocabulary = self._literals.vocabulary
-        places = [*description.causes[offer.is_latch[description.causes]], *description.others[offer.is_latch[description.others]]]
+        places = [
+            *description.causes[offer.is_latch[description.causes]],
+            *description.others[offer.is_latch[description.others]],
+        ]
         core = self._queries.explain_blocked(offer.ground[places].tolist(), self._list_frame(level - 1))
         cube = vocabulary.drop(self._literals.quantify(core, with_sides=True)[0], None)
         if self._queries.find_initial_example(cube):  # the instance is less symmetric than its atoms

@@ -56,7 +56,7 @@ def _find_supports(circuit: Circuit, root: Lit, inputs: Collection[int]) -> dict
 
 
 def solve_inputs(circuit: Circuit, guard: Lit, inputs: Collection[int]) -> dict[int, Lit]:
-    r"""The definitions of those inputs that a conjunct of the guard determines, as ``x \in r' <=> ...`` does."""
+    r"""The definitions of the inputs that a conjunct of the guard determines: ``x \in r' <=> ...``."""
     supports = _find_supports(circuit, guard, inputs)
     constant = {node: node for node, own in supports.items() if not own}
     solved: dict[int, Lit] = {}
@@ -81,7 +81,7 @@ def solve_inputs(circuit: Circuit, guard: Lit, inputs: Collection[int]) -> dict[
 
 
 def list_allowed(circuit: Circuit, guard: Lit, inputs: Sequence[int]) -> list[Lit]:
-    """For each input, that the guard may hold if it is false, and if it is true.  No input occurs in these."""
+    """For each input, that the guard may hold if it is false, and if it is true.  These have no inputs."""
     supports = _find_supports(circuit, guard, set(inputs))
     known: dict[tuple[Lit, Lit], Lit] = {}
 

@@ -50,7 +50,7 @@ class Growth:
         return self._open_all([nearer, *self._chooser.list_wider(sizes), *single, joined, usual])
 
     def list_smaller(self, refuting: Mapping[Symbol, Value] | None) -> Iterator[InstanceCircuit]:
-        """The instance of the table's counterexample, if the current one is at least as large in all respects."""
+        """The instance of the table's counterexample, unless it is larger in some respect."""
         sizes = self.current.sized.sizes
         wanted = self._chooser.measure(refuting or {})
         is_smaller = all(wanted.get(constant, size) <= size for constant, size in sizes.constants)

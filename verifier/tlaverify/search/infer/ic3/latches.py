@@ -1,4 +1,4 @@
-"""The state of one instance as latches: one for each possible element of a set, and for each possible value."""
+"""A state as latches: one for each possible element of a set, and for each possible value."""
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise, product
@@ -61,7 +61,9 @@ class Latches:
         self.facts: Final[list[Lit]] = []
 
     def make_part(self, layout: Layout, binding: _Binding | None = None, exists: Lit = TRUE) -> StatePart:
-        instances = {value: (number, own) for value, number, own in self._list_instances(layout, binding or {})}
+        instances = {
+            value: (number, own) for value, number, own in self._list_instances(layout, binding or {})
+        }
         if layout.form is Form.SCALAR:
             return self._make_scalar(list(instances), exists)
         if layout.form is Form.FUNCTION:
@@ -105,7 +107,7 @@ class Latches:
     def _list_instances(self, layout: Layout, binding: _Binding) -> Iterator[tuple[Value, int, _Binding]]:
         """Each value of a pattern that is in the layout's set, with the pattern's index and its variables."""
         grounder = self._grounder
-        members = layout.members and grounder.value(layout.members, {}, grounder.nowhere)
+        members = grounder.value(layout.members, {}, grounder.nowhere) if layout.members else None
         for number, pattern in enumerate(layout.patterns):
             variables = free_variables(pattern)
             columns = list(map(self._list_values, variables))
@@ -119,7 +121,9 @@ class Latches:
                 if members is None or grounder.member(value, members).fails != TRUE:
                     yield value, number, own
 
-    def assign(self, part: StatePart, value: Symbolic, changes: dict[Lit, Lit], exists: Lit | None = None) -> Lit:
+    def assign(
+        self, part: StatePart, value: Symbolic, changes: dict[Lit, Lit], exists: Lit | None = None
+    ) -> Lit:
         """Enter the latches' values for a new value of the part.  Returns whether they can represent it.
 
         exists  whether the part has a value; None if it always has one.

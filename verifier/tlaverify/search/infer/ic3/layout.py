@@ -63,7 +63,9 @@ def lay_out(sorts: Sorts, path: Term, type_: Term, exists: tuple[Term, ...] = ()
         parts = (lay_out(sorts, builtin("APPLY", path, key), own, exists) for key, own in fields.items())
         return Layout(Form.FUNCTION, path, exists, None, tuple(fields), parts=tuple(parts))
     if is_builtin(head, "[->]"):
-        return _lay_out_entries(sorts, Layout(Form.FUNCTION, path, exists, head.args[0], ()), head, head.args[1])
+        return _lay_out_entries(
+            sorts, Layout(Form.FUNCTION, path, exists, head.args[0], ()), head, head.args[1]
+        )
     if is_builtin(head, "Seq"):
         return _lay_out_entries(sorts, Layout(Form.SEQUENCE, path, exists, None, ()), head, head.args[0])
     if partial := sorts.match_partial(head):

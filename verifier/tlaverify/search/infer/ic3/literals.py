@@ -89,7 +89,9 @@ class GroundLiterals:
         parts = []
         for hidden in product(*(range(len(self.members[sort])) for sort in predicate.hidden)):
             row = (*places, *hidden)
-            literals = [self._join(number, [row[v] for v in variables]) for number, variables in predicate.clause]
+            literals = [
+                self._join(number, [row[v] for v in variables]) for number, variables in predicate.clause
+            ]
             parts.append(circuit.or_(map(self.get_node, literals)))
         return circuit.and_(parts)
 
@@ -120,7 +122,9 @@ class GroundLiterals:
             self._truths[number] = np.array([node == TRUE for node in self.list_nodes(number)], np.bool_)
         return self._truths[number][self.locate(literal, rows)]
 
-    def extend_rows(self, cube: Cube, rows: Indices, bound: set[int], variable: int) -> tuple[Indices, Indices]:
+    def extend_rows(
+        self, cube: Cube, rows: Indices, bound: set[int], variable: int
+    ) -> tuple[Indices, Indices]:
         """Give one more variable each value that the side conditions allow.  Raises TooLarge.
 
         Returns the new rows, and for each the index of its old row.  The variable is added to ``bound``.
@@ -166,7 +170,9 @@ class GroundLiterals:
     def _select_first(self, sorts: Sequence[Term], rows: Indices) -> NDArray[np.bool_]:
         """``is_first_of_orbit`` for rows that have passed it without their last variable."""
         ranks = [
-            np.array([self.states.ranks.get(v, (-1, 0)) for v in self.members[sort]], np.intp).reshape(-1, 2)[column]
+            np.array([self.states.ranks.get(v, (-1, 0)) for v in self.members[sort]], np.intp).reshape(-1, 2)[
+                column
+            ]
             for sort, column in zip(sorts, rows.T, strict=False)
         ]
         group, place = ranks.pop().T

@@ -35,7 +35,9 @@ class Machine:
         self.escapes: Final = circuit.or_(
             circuit.and_((selector, circuit.or_(action.escapes.values()))) for selector, action in selected
         )
-        self.takes_first: Final = circuit.and_(-selector for selector, action in selected if not action.is_first)
+        self.takes_first: Final = circuit.and_(
+            -selector for selector, action in selected if not action.is_first
+        )
         self.following: Final = self._join_changes()
         self.prime: Final = Substitution(circuit, self.following).apply
 

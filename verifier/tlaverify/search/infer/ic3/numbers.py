@@ -1,7 +1,7 @@
-"""Atoms that order numbers without naming their values: stored ones, and the offsets, counts and sums of the text.
+"""Atoms that order the stored numbers, and the text's offsets, counts and sums, without naming values.
 
 Only numbers of one *kind* are compared.  A ticket and the number of a process are both integers, but a lemma
-that relates them holds by accident.  Two kinds merge where the text compares them, or assigns one to the other.
+that relates them holds by accident.  Two kinds merge where the text compares or assigns them.
 """
 
 from collections.abc import Iterator, Sequence
@@ -38,10 +38,14 @@ class NumberKinds:
                 self._merge(pair)
         for sides in text.related:
             self._merge([source for side in sides for source in self._list_sources(side)])
-        for entry in (term for formula in text.formulas for term in subterms(formula) if is_builtin(term, "APPLY")):
+        for entry in (
+            term for formula in text.formulas for term in subterms(formula) if is_builtin(term, "APPLY")
+        ):
             keys = (key for type_ in sorts.list_types(entry.args[0]) for key in sorts.list_keys(type_))
             if not is_builtin(entry.args[1], "<<>>"):
-                self._merge([source for term in (entry.args[1], *keys) for source in self._list_sources(term)])
+                self._merge(
+                    [source for term in (entry.args[1], *keys) for source in self._list_sources(term)]
+                )
 
     def _find_root(self, source: Term) -> Term:
         while source in self._parents:
@@ -57,7 +61,12 @@ class NumberKinds:
         sorts = self._sorts
         head = unfold_head(term, sorts.definitions)
         if types := sorts.list_types(head):
-            patterns = (pattern for type_ in types if not sorts.is_structure(type_) for pattern in sorts.list_patterns(type_))
+            patterns = (
+                pattern
+                for type_ in types
+                if not sorts.is_structure(type_)
+                for pattern in sorts.list_patterns(type_)
+            )
             yield from filter(sorts.is_number, sorts.list_variable_sorts(patterns))
         elif is_builtin(head, "Len"):
             yield INDICES
@@ -74,7 +83,9 @@ class NumberKinds:
         return not kinds.isdisjoint(map(self._find_root, self._list_sources(other)))
 
 
-def add_number_atoms(vocabulary: Vocabulary, parts: Sequence[Layout], text: TextAtoms, numerals: Sequence[Num]) -> None:
+def add_number_atoms(
+    vocabulary: Vocabulary, parts: Sequence[Layout], text: TextAtoms, numerals: Sequence[Num]
+) -> None:
     sorts = vocabulary.sorts
     kinds = NumberKinds(sorts, text)
     numeric = list(filter(sorts.is_number, sorts.used))
@@ -92,7 +103,9 @@ def add_number_atoms(vocabulary: Vocabulary, parts: Sequence[Layout], text: Text
             vocabulary.add_atom(builtin("=", one, pin), _PIN_COST, Role.PIN)
 
     scalars = [part for part in parts if part.form is Form.SCALAR]
-    stored = [part.path for part in scalars if any(map(sorts.is_number, sorts.list_variable_sorts(part.patterns)))]
+    stored = [
+        part.path for part in scalars if any(map(sorts.is_number, sorts.list_variable_sorts(part.patterns)))
+    ]
     stored += (builtin("Len", part.path) for part in parts if part.form is Form.SEQUENCE)
     # A stored number is compared with a variable only if such variables select a message or an entry.
     keys = (pattern for part in parts if part.path not in stored for pattern in part.patterns)

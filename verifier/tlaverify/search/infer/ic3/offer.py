@@ -53,7 +53,7 @@ class Offer:
         self.evaluate: Final = Layers(literals.states.circuit, literals.states.latches, nodes).run
 
     def permute(self, given: dict[Element, int], chance: Random) -> Indices:
-        """For each literal, the one whose arguments are renamed.  The renaming is random but for ``given``."""
+        """For each literal, the one with renamed arguments.  The renaming is random but for ``given``."""
         places: list[int] = []
         for sort in self._sorts:
             size = len(self._literals.members[sort])
@@ -68,7 +68,9 @@ def _select_predicates(literals: GroundLiterals) -> list[int]:
     predicates = literals.predicates
     chosen = []
     room = {True: _MAX_ATOMS, False: _MAX_CLAUSES}
-    for number in sorted(range(len(predicates)), key=lambda n: (predicates[n].role is not Role.LATCH, predicates[n].cost)):
+    for number in sorted(
+        range(len(predicates)), key=lambda n: (predicates[n].role is not Role.LATCH, predicates[n].cost)
+    ):
         predicate = predicates[number]
         count = prod(literals.shapes[number])
         is_atom = predicate.term is not None

@@ -78,7 +78,9 @@ class Proposer:
             self._table[word] = 0
         self._table[word] |= bits << np.uint64(shift)
         self._lanes += lanes
-        self._signatures[:] += (bits ^ bits >> np.uint64(WORD // 2)) * np.uint64(self._chance.getrandbits(WORD) | 1)
+        self._signatures[:] += (bits ^ bits >> np.uint64(WORD // 2)) * np.uint64(
+            self._chance.getrandbits(WORD) | 1
+        )
 
     def _learn(self, elements: Sequence[Element], example: Example) -> None:
         truth = self.offer.evaluate(pack_states(example.states[-_LANES_PER_EXAMPLE:]))[:, 0]
@@ -96,7 +98,9 @@ class Proposer:
         vectors.update((abs(lit), ones if lit > 0 else 0) for lit in causes)
         truth = self.offer.evaluate(to_words([*vectors.values()], 2 * WORD))
         is_cause = (truth[:, 0] & truth[:, 1]) == ONES
-        return Description(np.flatnonzero(is_cause), np.flatnonzero((truth[:, 0] & np.uint64(1) != 0) & ~is_cause))
+        return Description(
+            np.flatnonzero(is_cause), np.flatnonzero((truth[:, 0] & np.uint64(1) != 0) & ~is_cause)
+        )
 
     def propose(self, description: Description, rejected: Container[Cube] = ()) -> Cube | None:
         """The cheapest cube that is found to have no example."""
@@ -140,7 +144,9 @@ class Proposer:
         """Of the literals that no state of the table tells apart, keep the cheapest."""
         both = np.concatenate(description)
         is_other = np.arange(len(both)) >= len(description.causes)
-        costs = self.offer.costs[both] + VARIABLE_COST * np.bitwise_count(self.offer.elements[both]).astype(np.intp)
+        costs = self.offer.costs[both] + VARIABLE_COST * np.bitwise_count(self.offer.elements[both]).astype(
+            np.intp
+        )
         order = np.argsort(costs + PLAIN_COST * is_other, kind="stable")
         kept = order[np.sort(np.unique(self._signatures[both[order]], return_index=True)[1])]
         charge_words(60 * len(both), 3)
@@ -159,7 +165,7 @@ class Proposer:
         return make_cube(*cube)
 
     def _split_variables(self, cube: Cube) -> Cube:
-        """Give an argument a variable of its own where the samples allow it.  Two may be equal by accident."""
+        """Give an argument its own variable where the samples allow it.  Two may be equal by accident."""
         predicates = self._literals.predicates
         literals = list(cube.literals)
         sorts = cube.sorts

@@ -62,7 +62,9 @@ class Queries:
         facts = (-states.ground(fact).fails for fact in claim.facts)
         self._typed: Final = circuit.and_([*states.typed.values(), *facts])
         self.good: Final = circuit.and_([states.ground(claim.goal).holds, self._typed])
-        self._is_fine: Final = circuit.and_([machine.prime(self.good), *map(machine.ground_step, claim.steps)])
+        self._is_fine: Final = circuit.and_(
+            [machine.prime(self.good), *map(machine.ground_step, claim.steps)]
+        )
         self._switches: Final[dict[Premise, Switch]] = {}
         self._premises: Final[dict[Switch, Premise]] = {}
         self._entries: Final[dict[Cube, tuple[Switch, dict[Switch, list[int]]]]] = {}
@@ -160,13 +162,17 @@ class Queries:
         return found
 
     def find_premises_of_types(self, lemmas: Collection[Cube]) -> set[Premise] | None:
-        """Those that keep the steps within the types, with the goal.  None if the types need not even that."""
+        """Those that keep the steps within the types, with the goal.  None if the types need nothing."""
         machine = self.machine
         breaks = machine.circuit.or_((machine.escapes, -machine.prime(self._typed)))
         assumed = list(map(self._solver.translate, (machine.step, machine.takes_first, breaks, self._typed)))
         if not self._solver.solve(assumed):
             return None
-        return {*lemmas} if self._solver.solve([*assumed, *self._list_premises(lemmas)]) else self._read_premises()
+        return (
+            {*lemmas}
+            if self._solver.solve([*assumed, *self._list_premises(lemmas)])
+            else self._read_premises()
+        )
 
     def _offer_entries(self, cube: Cube) -> tuple[Switch, dict[Switch, list[int]]]:
         instances = self.literals.list_instances(cube, True)
@@ -197,7 +203,11 @@ class Queries:
         after = [solver.translate(machine.prime(node)) for node in nodes]
         switch = solver.make_switch()
         solver.add_clauses([[-switch, *(-variable for variable in before)]])
-        assumed = [*map(solver.translate, (machine.step, -machine.escapes)), switch, *self._list_premises(premises)]
+        assumed = [
+            *map(solver.translate, (machine.step, -machine.escapes)),
+            switch,
+            *self._list_premises(premises),
+        ]
         core = set(after) if solver.solve([*assumed, *after]) else solver.read_core()
         solver.add_clauses([[-switch]])
         needed = [place for place, variable in enumerate(after) if variable in core]
@@ -227,7 +237,9 @@ class Queries:
         latches.sort(key=lambda lit: (abs(lit) not in frozen, lit < 0))
         switch = solver.make_switch()
         solver.add_clauses([[-switch, *(-solver.translate(lit) for lit in (machine.step, *entry.target))]])
-        inputs = (one if one in entry.step.inputs else -one for one in machine.actions[entry.step.action].inputs)
+        inputs = (
+            one if one in entry.step.inputs else -one for one in machine.actions[entry.step.action].inputs
+        )
         variables = list(map(solver.translate, latches))
         assumed = [switch, self._selectors[entry.step.action], *map(solver.translate, inputs), *variables]
         core = set(variables) if solver.solve(assumed) else solver.read_core()

@@ -114,7 +114,7 @@ class Ic3Search:
         return self._frames is not None or bool(self._last)
 
     def list_useful_lemmas(self) -> list[Term]:
-        """Those that have sufficed in the last instance, or else the cheapest that are inductive in this one."""
+        """Those that have sufficed in the last instance, or else the cheapest of the last frame."""
         if self._last or self._frames is None or self._writer is None:
             return self._last
         return list(dict.fromkeys(self._writer.state_all(self._frames.list_useful()).values()))
@@ -204,9 +204,13 @@ class Ic3Search:
             if larger is None:
                 yield lemmas
                 # A corner case, such as a single process, may need lemmas that larger instances do without.
-                if smaller := (yield from self._find_failure(growth.list_smaller(self._refuting), graph, typing)):
+                if smaller := (
+                    yield from self._find_failure(growth.list_smaller(self._refuting), graph, typing)
+                ):
                     _, _, more = yield from self._solve(smaller, typing, seeds, growth.current)
-                    graph = {target: [*graph.get(target, ()), *more.get(target, ())] for target in graph | more}
+                    graph = {
+                        target: [*graph.get(target, ()), *more.get(target, ())] for target in graph | more
+                    }
                     lemmas = self._write_lemmas(graph, typing, queries)
                     yield lemmas
                 larger = yield from self._find_failure(growth.list_larger(self._refuting), graph, typing)
@@ -218,10 +222,16 @@ class Ic3Search:
     def _open_queries(self, circuit: InstanceCircuit, typing: Typing) -> Queries:
         problem = self._problem
         proved = list(filter(circuit.states.blueprint.system.has_variables_of, self._proved))
-        return Queries(circuit.machine, circuit.literals, Claim(problem.searched, problem.steps, typing.facts, proved))
+        return Queries(
+            circuit.machine, circuit.literals, Claim(problem.searched, problem.steps, typing.facts, proved)
+        )
 
     def _solve(
-        self, circuit: InstanceCircuit, typing: Typing, seeds: Sequence[Cube], larger: InstanceCircuit | None = None
+        self,
+        circuit: InstanceCircuit,
+        typing: Typing,
+        seeds: Sequence[Cube],
+        larger: InstanceCircuit | None = None,
     ) -> _Steps[tuple[Queries, list[Cube], Graph]]:
         """All lemmas that are inductive in the instance, and the few that the goal needs.
 
@@ -239,7 +249,9 @@ class Ic3Search:
                 raise Reachable(path)
             if larger is not None:
                 yield from larger.explore(TRUE)
-            self._frames = Frames(supports, circuit.samples, circuit.proposer, larger and larger.samples)
+            self._frames = Frames(
+                supports, circuit.samples, circuit.proposer, larger.samples if larger else None
+            )
             found = yield from self._frames.search(seeds)
         if (graph := (yield from supports.minimise(found))) is None:
             raise GaveUp
@@ -267,11 +279,14 @@ class Ic3Search:
         assert self._writer is not None
         cubes = [cube for cube in graph if cube is not None]
         formulas = self._writer.state_all(cubes)
-        rows: list[tuple[Term | None, Collection[Premise]]] = [(t and formulas[t], own) for t, own in graph.items()]
+        rows: list[tuple[Term | None, Collection[Premise]]] = [
+            (t and formulas[t], own) for t, own in graph.items()
+        ]
         for cube in cubes:
             queries.install(cube)
         if (core := queries.find_premises_of_types(cubes)) is not None:
-            rows.append((typing.formula, [one for one in (*queries.proved, *cubes) if one in core]))
+            known: list[Premise] = [*queries.proved, *cubes]
+            rows.append((typing.formula, [one for one in known if one in core]))
         premises: dict[Term | None, list[Term]] = {}
         for row, own in rows:
             stated = (formulas[one] if isinstance(one, Cube) else one for one in own)

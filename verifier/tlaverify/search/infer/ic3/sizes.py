@@ -54,7 +54,9 @@ class InstanceChooser:
         self._system: Final = system
         self.unknown: Final = _select_unknown(system, types)
         parts = (part for formula in system.assumed for part in all_conjuncts(formula, system.own))
-        own = [part for part in parts if self.unknown.keys().isdisjoint(list_constants(part, system.definitions))]
+        own = [
+            part for part in parts if self.unknown.keys().isdisjoint(list_constants(part, system.definitions))
+        ]
         fact = ContextFact(module_assumption(conjunction(own), "", system.place), usable=True)
         self._reduced: Final = replace(system, assumptions=(fact,)) if self.unknown else system
         whole = conjunction([system.init, system.next, *goals, *types.values(), *self.unknown.values()])
@@ -66,7 +68,7 @@ class InstanceChooser:
         self.least: Final = Sizes(tuple(self.measure(first.constants).items()), SIZES[-1], SIZES[0])
 
     def choose(self, sizes: Sizes, model: Mapping[Symbol, Value] | None = None) -> Instance:
-        """An instance with the model's values, or else with about these sizes.  It lacks the unknown constants."""
+        """An instance with the model's values, or else about these sizes.  It lacks the unknown constants."""
         given = {**(model or {}), **dict.fromkeys(self.unknown, frozenset[Value]())}
         (found,) = small_instances(
             self._reduced, SIZES[0], given, dict(sizes.constants), explores=False, is_patient=True
@@ -88,7 +90,9 @@ class InstanceChooser:
 
     def find_top(self, instance: Instance, sizes: Sizes) -> int:
         """The largest number in a state.  It can exceed each small number that the instance names."""
-        named = [value for c, value in instance.constants.items() if c in self._used and isinstance(value, int)]
+        named = [
+            value for c, value in instance.constants.items() if c in self._used and isinstance(value, int)
+        ]
         small = [number + 1 for number in (*named, *self._numerals) if number <= _LARGEST_NUMERAL]
         return max([self.least.numbers, *small]) + sizes.numbers - self.least.numbers
 
@@ -113,7 +117,9 @@ def _select_unknown(system: TransitionSystem, types: Mapping[Symbol, Term]) -> d
     """The constants that an assumption gives a type, unless another type depends on them."""
     definitions = system.definitions
     stated: dict[Symbol, Term] = {}
-    for constant, type_ in filter(None, map(read_stated_type, unfold_conjuncts(conjunction(system.assumed), system.own))):
+    for constant, type_ in filter(
+        None, map(read_stated_type, unfold_conjuncts(conjunction(system.assumed), system.own))
+    ):
         if isinstance(constant, Apply) and not constant.args and constant.op in system.constants:
             stated.setdefault(constant.op, type_)
     needed = set(list_constants(conjunction([*types.values(), *stated.values()]), definitions))

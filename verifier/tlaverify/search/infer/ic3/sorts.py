@@ -107,7 +107,9 @@ class Sorts:
     def list_patterns(self, members: Term) -> list[Term]:
         """There are none if the kind of the elements is unknown.  Raises TooLarge."""
         head = unfold_head(members, self.definitions)
-        if members == INDICES and uses_operator(conjunction([*self.types.values()]), self.definitions, ["Seq"]):
+        if members == INDICES and uses_operator(
+            conjunction([*self.types.values()]), self.definitions, ["Seq"]
+        ):
             return [self.make_variable(INDICES)]
         if is_builtin(head, "\\cup"):
             return [pattern for part in head.args for pattern in self.list_patterns(part)]
@@ -207,7 +209,7 @@ class Sorts:
         return [type_ for part in parts if part for type_ in self._split_union(part)]
 
     def require_entries(self, formula: Term) -> Term:
-        r"""A comparison with the conditions under which its sides have values: ``i \in DOMAIN q /\ q[i] < 3``.
+        r"""An atom with the conditions under which its parts have values: ``i \in DOMAIN q /\ q[i] < 3``.
 
         Without them, the prover could make it true or false at will.
         """
@@ -246,7 +248,9 @@ class Sorts:
             return None
         # A set of records may be given by its elements, as in {Request(c) : c \in Clock}.
         records = (unfold_head(pattern, self.definitions) for pattern in self.list_patterns(head))
-        fields = (list_fields(record).get(key) for record in records if is_builtin_of(record, ("REC", "<<>>")))
+        fields = (
+            list_fields(record).get(key) for record in records if is_builtin_of(record, ("REC", "<<>>"))
+        )
         return next(iter(self.list_variable_sorts(filter(None, fields))), None)
 
 

@@ -72,7 +72,12 @@ class Writer:
         for literal in cube.literals if len(cube.literals) > 1 else ():
             predicate = self._predicates[literal.predicate]
             is_plain = predicate.role is Role.LATCH and len({*literal.variables}) == len(literal.variables)
-            if is_plain and predicate.term and not is_builtin(predicate.term, "~") and self._reads_state(predicate.term):
+            if (
+                is_plain
+                and predicate.term
+                and not is_builtin(predicate.term, "~")
+                and self._reads_state(predicate.term)
+            ):
                 found.setdefault(literal.predicate, literal)
         return found
 
@@ -91,9 +96,13 @@ class Writer:
         body = builtin("=>", predicate.apply(list(map(ref, symbols))), conjunction(parts))
         return forall(map(Bound, symbols, predicate.sorts), body)
 
-    def _state(self, cube: Cube, literals: Sequence[Literal], outer: Mapping[int, Symbol], used: set[str]) -> Term:
+    def _state(
+        self, cube: Cube, literals: Sequence[Literal], outer: Mapping[int, Symbol], used: set[str]
+    ) -> Term:
         """That no values of the other variables satisfy these literals of the cube."""
-        inner = sorted({*range(len(cube.sorts))} - {*outer}, key=lambda v: (cube.sorts.index(cube.sorts[v]), v))
+        inner = sorted(
+            {*range(len(cube.sorts))} - {*outer}, key=lambda v: (cube.sorts.index(cube.sorts[v]), v)
+        )
         sorts = [cube.sorts[variable] for variable in inner]
         own = self._name_variables(sorts, used)
         named = {**outer, **dict(zip(inner, own, strict=True))}
@@ -141,7 +150,9 @@ class Writer:
         return "i" if is_number else (choose_noun(sort)[:1].lower() or _GENERATED)
 
     def _is_free(self, name: str, used: set[str]) -> bool:
-        return not (name in used or name in self._taken or name in self._system.module.scope.names or is_keyword(name))
+        return not (
+            name in used or name in self._taken or name in self._system.module.scope.names or is_keyword(name)
+        )
 
     def _take_name(self, stem: str, used: set[str], is_numbered: bool) -> str:
         number = int(is_numbered)

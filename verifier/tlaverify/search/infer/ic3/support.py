@@ -1,4 +1,4 @@
-"""Which lemmas each lemma needs for its consecution, and a small set of lemmas that suffices for the claim."""
+"""The premises of each lemma, and a small set of lemmas that suffices for the claim."""
 
 from collections.abc import Collection, Generator, Sequence
 from typing import Final
@@ -35,12 +35,13 @@ class Supports:
         for target in todo:  # grows during the iteration
             if (core := self.find(target, allowed)) is None:
                 return None
-            graph[target] = [one for one in (*self.queries.proved, *lemmas) if one in core and one != target]
+            premises: list[Premise] = [*self.queries.proved, *lemmas]
+            graph[target] = [one for one in premises if one in core and one != target]
             todo += (one for one in graph[target] if isinstance(one, Cube) and one not in todo)
         return graph
 
     def minimise(self, lemmas: Sequence[Cube]) -> Generator[None, None, Graph | None]:
-        """Drop the dearest lemmas first, and then the needless premises.  None if the lemmas do not suffice."""
+        """Drop the needless lemmas, the dearest first.  Returns None if the lemmas do not suffice."""
         allowed = sorted(lemmas, key=self.queries.literals.vocabulary.compute_cost)
         if (graph := self.close(allowed)) is None:
             return None

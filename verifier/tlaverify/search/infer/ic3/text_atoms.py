@@ -77,10 +77,15 @@ class TextAtoms:
             own = ref(bound.symbol)
             guards = (p for p in case.parts if is_builtin(p, "=") and not mentions_next(p, self._definitions))
             values = (side for guard in guards if own in guard.args for side in guard.args)
-            value = next((one for one in values if bound.symbol not in one.free and self._sorts.reads_state(one)), None)
+            value = next(
+                (one for one in values if bound.symbol not in one.free and self._sorts.reads_state(one)), None
+            )
             is_last = not any(b.domain and bound.symbol in b.domain.free for b in case.parameters)
             if value is not None and is_last and bound.domain and self._sorts.is_structure(bound.domain):
-                parts = (substitute(part, {bound.symbol: value}) for part in (*case.parts, builtin("\\in", own, bound.domain)))
+                parts = (
+                    substitute(part, {bound.symbol: value})
+                    for part in (*case.parts, builtin("\\in", own, bound.domain))
+                )
                 case = Case(case.action, tuple(b for b in case.parameters if b != bound), tuple(parts))
         return case
 
@@ -185,7 +190,9 @@ class TextAtoms:
         term = map_children(term, self._fold)
         if is_builtin(term, "APPLY"):
             whole = unfold_head(term.args[0], self._definitions)
-            return list_fields(whole).get(term.args[1], term) if is_builtin_of(whole, ("REC", "<<>>")) else term
+            return (
+                list_fields(whole).get(term.args[1], term) if is_builtin_of(whole, ("REC", "<<>>")) else term
+            )
         if is_builtin_of(term, ("=", "\\in")) and isinstance(term.args[0], Num | Str):
             other = term.args[1]
             if is_builtin(term, "=") or is_builtin(other, "{}"):

@@ -20,7 +20,7 @@ from tlaverify.search.infer.ic3.sorts import Sorts
 PLAIN_COST: Final = 100
 COMPARISON_COST: Final = 110
 PART_COST: Final = 30
-"""For each further comparison or operation inside an atom.  A long formula often fits the samples by chance."""
+"""For each further comparison or operation inside an atom.  A long formula often fits by chance."""
 SIDE_COST: Final = 50
 """A condition on the constants narrows a lemma, but says nothing about the state."""
 VARIABLE_COST: Final = 20
@@ -51,7 +51,6 @@ class Literal(NamedTuple):
 class Cube(NamedTuple):
     sorts: tuple[Term, ...]
     literals: tuple[Literal, ...]
-
 
 
 class Predicate(Struct, frozen=True):
@@ -107,7 +106,9 @@ class Vocabulary:
             role = role or (Role.STATE if self.sorts.reads_state(term) else Role.SIDE)
             self.predicates.append(Predicate(sorts, cost, role, term, parameters, opposite=number + 1))
             # Of two literals with the same meaning, the one without a negation reads better.
-            self.predicates.append(Predicate(sorts, cost + 1, role, negation(term), parameters, opposite=number))
+            self.predicates.append(
+                Predicate(sorts, cost + 1, role, negation(term), parameters, opposite=number)
+            )
         return self._numbers[key]
 
     def add_clause(self, cube: Cube, hidden: Sequence[int], cost: int) -> None:
@@ -155,7 +156,7 @@ class Vocabulary:
 
 
 def make_cube(sorts: Sequence[Term], literals: Iterable[Literal]) -> Cube:
-    """Sort the literals, and number the variables by their first use.  Most equal cubes then compare equal."""
+    """Sort the literals, and number the variables by their first use, so that most equal cubes are one."""
     ordered = sorted(literals, key=lambda literal: (-literal.predicate, literal.variables))
     used = list(dict.fromkeys(variable for literal in ordered for variable in literal.variables))
     renamed = (Literal(predicate, tuple(map(used.index, variables))) for predicate, variables in ordered)

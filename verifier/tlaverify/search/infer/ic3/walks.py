@@ -82,8 +82,13 @@ class Walker:
         circuit = machine.circuit
         self._programs: Final = [
             _ActionPrograms(
-                Program(circuit, list_allowed(circuit, action.enabled, action.inputs) if action.inputs else []),
-                Program(circuit, [action.enabled, circuit.and_((action.possible, circuit.or_(action.escapes.values())))]),
+                Program(
+                    circuit, list_allowed(circuit, action.enabled, action.inputs) if action.inputs else []
+                ),
+                Program(
+                    circuit,
+                    [action.enabled, circuit.and_((action.possible, circuit.or_(action.escapes.values())))],
+                ),
                 Program(circuit, [*action.changes.values()]),
             )
             for action in machine.actions
@@ -143,7 +148,7 @@ class Walker:
 
 
 class Exploration:
-    """The distinct states of all rounds, each with the way to it.  Raises GaveUp if there is no initial state.
+    """The distinct states of all rounds, each with the way to it.  Raises GaveUp without any.
 
     states  a row of latches for each, the initial ones first.
     escape  a path whose last step leaves the types, if the walks have met one.  They end there.
@@ -294,7 +299,7 @@ class _Rarity:
         self._total += len(states)
 
     def choose_states(self, count: int) -> list[int]:
-        """States with the rarest pairs.  A pair that is chosen counts as less rare, or a dead end would stay."""
+        """States with the rarest pairs.  A chosen pair counts as less rare, or a dead end would stay."""
         seen = np.flatnonzero(self._counts)
         pairs = seen[np.argsort(self._counts[seen], kind="stable")[: 4 * count]]
         self._counts[pairs] += 1 + self._counts[pairs] // 2

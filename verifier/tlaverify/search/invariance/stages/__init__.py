@@ -46,7 +46,11 @@ def infer(run: InferenceRun, quick: bool = False) -> Inference:
     require_consistent(run.problem, run.prover)
     run.shared.runs[run.problem.goal] = run
     try:
-        result = _try_briefly(run) if quick else _take_turns(run, FIRST_ATTEMPTS) or _take_turns(run, ENGINES) or _give_up(run)
+        result = (
+            _try_briefly(run)
+            if quick
+            else _take_turns(run, FIRST_ATTEMPTS) or _take_turns(run, ENGINES) or _give_up(run)
+        )
     except AssumptionsMissing as missing:
         return missing.result
     except Violated as violated:

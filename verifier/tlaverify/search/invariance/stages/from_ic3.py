@@ -16,7 +16,7 @@ lazy from tlaverify.search.infer.ic3.search import Ic3Search, Lemmas, NoLemmas
 SLICE: Final = 0.25
 """The nominal seconds between two updates of the progress line."""
 _CELLS_AT_ONCE: Final = 4
-"""After so many, a guess counts as progress.  A large table must not be cut off while all its cells succeed."""
+"""After so many, a guess counts as progress.  A large table must not be cut off while its cells succeed."""
 
 
 def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
@@ -37,10 +37,20 @@ def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
             import time
 
             from tlaverify.language.semantics.printing import ONE_LINE, show
+
             D = os.environ.get("D")
-            if D: print(f"[{time.process_time():.1f}] LEMMAS", run.problem.name, search.progress, found.is_stable, len(found.formulas), flush=True)
+            if D:
+                print(
+                    f"[{time.process_time():.1f}] LEMMAS",
+                    run.problem.name,
+                    search.progress,
+                    found.is_stable,
+                    len(found.formulas),
+                    flush=True,
+                )
             if D == "2":
-                for f in found.formulas: print("    ", " ".join(show(f, ONE_LINE).split())[:400])
+                for f in found.formulas:
+                    print("    ", " ".join(show(f, ONE_LINE).split())[:400])
             if found.is_stable:
                 yield Wait(Cost.PROOF)
             search.reject((yield from _propose(run, found)))
@@ -50,7 +60,7 @@ def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
 def _propose(run: InferenceRun, found: Lemmas) -> Proposals[Mapping[Symbol, Value] | None]:
     """If the guess is not proved, return the constants of the table's counterexample, if it has one."""
     wrap = run.shared.proved.whole.wrap_predicate
-    needs = {row and wrap(row): tuple(map(wrap, own)) for row, own in found.premises.items()}
+    needs = {wrap(row) if row else None: tuple(map(wrap, own)) for row, own in found.premises.items()}
     lemmas = LemmaProposal(tuple(map(wrap, found.formulas)), needs, families=found.families)
     budget = Cost.FULL_PROOF if found.is_stable else Cost.WRITTEN
     entry = yield Proposal(replace(run.problem, typing=found.typing), lemmas, budget, Aim.ENTRY)
@@ -67,5 +77,15 @@ def _propose(run: InferenceRun, found: Lemmas) -> Proposals[Mapping[Symbol, Valu
     counterexample = proof.prover.refute_cell(proof, failed)
     import os
     import time
-    if os.environ.get("D"): print(f"[{time.process_time():.1f}] REJECTED", failed, counterexample and {c.name: len(v) if isinstance(v, frozenset) else v for c, v in counterexample.constants.items()}, flush=True)
+
+    if os.environ.get("D"):
+        print(
+            f"[{time.process_time():.1f}] REJECTED",
+            failed,
+            counterexample
+            and {
+                c.name: len(v) if isinstance(v, frozenset) else v for c, v in counterexample.constants.items()
+            },
+            flush=True,
+        )
     return counterexample.constants if counterexample else None

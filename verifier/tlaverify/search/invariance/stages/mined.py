@@ -95,7 +95,9 @@ def _propose_with_own_types(run: InferenceRun, mine: Mine) -> Proposals[None]:
     may_go_untyped = not run.shared.typing and _may_need_no_types(run, mine)
     if may_go_untyped and find_folds([mine.system.next], mine.system):
         yield Wait(Cost.LONG_SEARCH if len(mine.system.variables) > MANY_VARIABLES else Cost.WRITTEN)
-        if lemmas := (yield from _choose_lemmas(run, SupportSearch(mine, run.shared.splicing), (), Cost.WRITTEN)):
+        if lemmas := (
+            yield from _choose_lemmas(run, SupportSearch(mine, run.shared.splicing), (), Cost.WRITTEN)
+        ):
             with suspend_checkpoints():
                 yield from propose_with_domains(run, mine, [*_guess_types(run, mine), *lemmas], Cost.WRITTEN)
 

@@ -6,10 +6,13 @@ from typing import Final
 
 from tlaverify.induction.engine.turns import Cost
 from tlaverify.induction.table.tactics.order import ORDER
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Level, conjunction
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.walks import Walks
 from tlaverify.search.infer.grammar.grammar import SOURCES as ATOM_SOURCES
 from tlaverify.search.infer.learn.strategy import STRATEGIES
+from tlaverify.search.infer.learn.written import list_true_definitions
 from tlaverify.search.infer.mining import walks
 from tlaverify.search.invariance.candidates import select_predicates
 from tlaverify.search.invariance.proposal import Proposals, Wait
@@ -20,9 +23,12 @@ from tlaverify.search.invariance.stages.state import LEARNER, MINING, InferenceR
 from tlaverify.search.invariance.stages.table import propose_hard_goals, propose_inductive_goals
 from tlaverify.search.invariance.stages.with_lemmas import propose_after_long_search, take_turn
 from tlaverify.search.invariance.stages.without_search import propose_no_lemmas, propose_own_predicates
-from tlaverify.search.invariance.turns import Engine
+from tlaverify.search.invariance.turns import Engine, Source
 
-type Source = Callable[[InferenceRun], Proposals[None]]
+_PROOF_PREDICATES: Final = 3
+"""Many modules have one or two invariants that their model does not check."""
+
+type _Propose = Callable[[InferenceRun], Proposals[None]]
 
 
 def _propose_hints(run: InferenceRun) -> Proposals[None]:
@@ -42,8 +48,25 @@ def _await_invariants(run: InferenceRun) -> Proposals[None]:
         yield Wait(Cost.LONG_SEARCH)
 
 
+def _propose_proof_predicates(run: InferenceRun) -> Proposals[None]:
+    """Several state predicates that nothing uses or checks are meant for a proof."""
+    problem = run.problem
+    system = problem.system
+    used = symbols_in(conjunction([system.specification, problem.goal, *problem.related]), system.definitions)
+    unused = {s for s in system.own if not s.arity and s.level is Level.STATE and s not in used}
+    if len(unused) < _PROOF_PREDICATES:
+        return
+    yield Wait(Cost.WRITTEN)
+    true = []
+    with suppress(NotExplored):
+        true = list_true_definitions(run.get_small_space().get_instances(problem))
+    if sum(term.op in unused for term in true) >= _PROOF_PREDICATES:
+        yield from propose_own_predicates(run)
+        run.ended["own-predicates"] = len(run.shared.proved.lemmas)
+
+
 def _propose_for_quorums(run: InferenceRun) -> Proposals[None]:
-    yield Wait(Cost.SEARCH)
+    yield Wait(Cost.WRITTEN)
     applies = False
     with suppress(NotExplored):
         applies = STRATEGIES["quorum-sequences"].applies(run.problem)
@@ -51,7 +74,7 @@ def _propose_for_quorums(run: InferenceRun) -> Proposals[None]:
         yield from take_turn(run, "quorum-sequences", first=True)
 
 
-def _check_walks(walk: Callable[[InferenceRun], Iterable[Walks]], cost: float | None = None) -> Source:
+def _check_walks(walk: Callable[[InferenceRun], Iterable[Walks]], cost: float | None = None) -> _Propose:
     """A source that proposes nothing.  It reaches states for other constants, once for all goals."""
 
     def check(run: InferenceRun) -> Proposals[None]:
@@ -77,16 +100,19 @@ def _explore_one_more_process(run: InferenceRun) -> Iterable[Walks]:
     return () if run.is_large else walks.explore_one_more_process(run.problem)
 
 
-SOURCES: Final[dict[str, Source]] = {
+SOURCES: Final[dict[str, _Propose]] = {
     "no-lemmas": propose_no_lemmas,
     "table": propose_inductive_goals,
     "hints": _propose_hints,
     "corner-cases": _check_walks(lambda run: walks.walk_corner_cases(run.problem)),
     "other-invariants": _await_invariants,
     "ic3": propose_by_ic3,
+    "proof-predicates": _propose_proof_predicates,
     "own-predicates": propose_own_predicates,
     "quorum-sequences": _propose_for_quorums,
-    "constants-from-numerals": _check_walks(lambda run: walks.walk_to_numerals(run.problem, run.budget), Cost.WRITTEN),
+    "constants-from-numerals": _check_walks(
+        lambda run: walks.walk_to_numerals(run.problem, run.budget), Cost.WRITTEN
+    ),
     "other-constants": _check_walks(_walk_other_constants, Cost.FALLBACK),
     CELLS: propose_from_cells,
     MINING: propose_mined,
@@ -98,26 +124,56 @@ SOURCES: Final[dict[str, Source]] = {
 }
 """``--trace`` records them by these names."""
 
-FIRST_ATTEMPTS: Final = {"first attempts": ("no-lemmas", "table", "hints", "corner-cases", "other-invariants")}
+FIRST_ATTEMPTS: Final = {
+    "first attempts": ("no-lemmas", "table", "hints", "corner-cases", "other-invariants")
+}
 ENGINES: Final = {
     "ic3": ("ic3",),
-    "predicates": ("own-predicates", "quorum-sequences"),
     "walks": ("constants-from-numerals", "other-constants"),
-    "mining": (CELLS, MINING, "holding", LEARNER, CELLS, MINING, "holding", "hard-table", "one-more-process", "long-search"),
+    "special": (
+        "proof-predicates",
+        "quorum-sequences",
+        CELLS,
+        MINING,
+        "holding",
+        "own-predicates",
+        LEARNER,
+        CELLS,
+        MINING,
+        "holding",
+        "hard-table",
+        "one-more-process",
+        "long-search",
+    ),
 }
-"""The sources of each engine.  One that comes again is skipped unless lemmas have been proved since it ended."""
+"""The sources of each engine.  One that comes again is skipped unless lemmas were proved since it ended."""
+_SHARES: Final = {"proof-predicates": 6.0, "quorum-sequences": 6.0}
+"""These seldom apply.  If one does, it mostly succeeds, but only after some twenty seconds."""
 QUICK_ATTEMPTS: Final = {"quick attempts": ("hints", MINING)}
 """What ``verify prove`` tries briefly before its own strategies."""
 _FOR_STEPS: Final = frozenset(
-    ("no-lemmas", "hints", "corner-cases", "other-invariants", "ic3", "quorum-sequences", "own-predicates", LEARNER, "long-search")
+    (
+        "no-lemmas",
+        "hints",
+        "corner-cases",
+        "other-invariants",
+        "ic3",
+        "proof-predicates",
+        "quorum-sequences",
+        "own-predicates",
+        LEARNER,
+        "long-search",
+    )
 )
 """The sources that can also prove a property of steps."""
 
 
 def start_engine(run: InferenceRun, names: Iterable[str]) -> Engine:
     for name in names:
-        if (name in _FOR_STEPS or not run.problem.steps) and run.ended.get(name) != len(run.shared.proved.lemmas):
-            yield name, SOURCES[name](run)
+        if (name in _FOR_STEPS or not run.problem.steps) and run.ended.get(name) != len(
+            run.shared.proved.lemmas
+        ):
+            yield Source(name, SOURCES[name](run), _SHARES.get(name, 1.0))
             run.ended[name] = len(run.shared.proved.lemmas)
 
 

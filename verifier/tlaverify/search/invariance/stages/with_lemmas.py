@@ -191,7 +191,9 @@ def propose_search(run: InferenceRun, result: Unsettled) -> Proposals[Unsettled]
     return replace(result, checked=searched.result.checked) if searched.result else result
 
 
-def propose_learned(run: InferenceRun, synthesis: Synthesis, rounds: float = inf) -> Proposals[Unsettled | None]:
+def propose_learned(
+    run: InferenceRun, synthesis: Synthesis, rounds: float = inf
+) -> Proposals[Unsettled | None]:
     """Learn an invariant, and propose it for the whole system.  Returns the failure, if it matters."""
     strategy = synthesis.strategy
     samples = [oracle.sample for oracle in synthesis.oracles]

@@ -36,7 +36,6 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.obligations.replace import symbols_of
 from tlaverify.search.proof_search.problem import Subgoal, number_steps
 from tlaverify.search.proof_search.shapes import expose_head, is_recursive, list_assumed_terms
-from tlaverify.search.proof_search.strategies.finiteness import state_finite
 
 _STRONG: Final = "GeneralNatInduction"
 _FINITE_SETS: Final = "FS_Induction"
@@ -69,17 +68,8 @@ class _Claim(Struct, frozen=True):
 def prove_by_induction(problem: Subgoal) -> Iterator[StepsProof]:
     """Try the induction rules of the library that the proof may cite.
 
-    Induction over a sequence is skipped unless a recursive definition occurs; see ``induct_over_sequences``.
+    Induction over a sequence needs a recursive definition that descends along it.
     """
-    yield from _list_inductions(problem, late=False)
-
-
-def induct_over_sequences(problem: Subgoal) -> Iterator[StepsProof]:
-    """Try the inductions over sequences that ``prove_by_induction`` skips."""
-    yield from _list_inductions(problem, late=True)
-
-
-def _list_inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
     definitions, level = problem.definitions, problem.goal_level
     if level is Level.STATE and problem.can_cite(_STRONG) and problem.level == 1:
         # a property of a ballot may depend on any smaller ballot, so use strong induction
@@ -89,7 +79,7 @@ def _list_inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
     if level is not Level.CONSTANT:
         return
     every = [(c, _descends(c, definitions)) for c in _list_claims(problem)]
-    every = [(c, descends) for c, descends in every if late is (is_builtin(c.whole, "Seq") and not descends)]
+    every = [(c, descends) for c, descends in every if descends or not is_builtin(c.whole, "Seq")]
     claims = [c for c, _ in sorted(every, key=lambda pair: not pair[1])]
     for number in range(max(map(len, _RULES.values()))):
         for claim in claims:
@@ -151,7 +141,7 @@ def _is_folded_over(problem: Subgoal, subject: Term) -> bool:
     if not any(t.op.kind is not Kind.BUILTIN and t.op.scope != "FiniteSets" for t in calls):
         return False
     has_rule = problem.can_cite(_FINITE_SETS)
-    return has_rule and problem.follows((), state_finite(problem, subject), _FINITENESS_SHARE)
+    return has_rule and problem.follows((), _state_finite(problem, subject), _FINITENESS_SHARE)
 
 
 def _generalise_claim(claim: _Claim, problem: Subgoal) -> _Claim:
@@ -218,7 +208,7 @@ def _write_induction(problem: Subgoal, claim: _Claim, rule: str) -> StepsProof:
 
     def list_premises() -> Iterator[Term | Sequent]:
         if claim.must_prove_finite:
-            yield state_finite(problem, *whole.args)
+            yield _state_finite(problem, *whole.args)
         match rule:
             case "NatInduction":
                 yield holds(Num(0))
@@ -239,7 +229,7 @@ def _write_induction(problem: Subgoal, claim: _Claim, rule: str) -> StepsProof:
                 yield holds(builtin("{}"))
                 more = problem.declare("x")
                 added = New(more, builtin("\\", whole.args[0], own))
-                context = (new, state_finite(problem, own), holds(own), added)
+                context = (new, _state_finite(problem, own), holds(own), added)
                 yield Sequent(context, holds(builtin("\\cup", own, builtin("{}", ref(more)))))
 
     define = problem.define(
@@ -249,3 +239,8 @@ def _write_induction(problem: Subgoal, claim: _Claim, rule: str) -> StepsProof:
     conclusion = holds(whole.args[0]) if is_builtin(whole, "SUBSET") else quantify(variable.name, whole)
     cited = ByProof((*(f"<{problem.level}>{step.label}" for step in premises), rule))
     return number_steps([define, *premises, problem.write_step("", conclusion, cited)])
+
+
+def _state_finite(problem: Subgoal, value: Term) -> Term:
+    operator = next(s for s in problem.definitions if s.name == "IsFiniteSet")
+    return Apply(operator, (value,))

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from tlaverify.check.proofs.draft import StepsProof
 from tlaverify.kernel.binders import map_body
-from tlaverify.kernel.shapes import build_implication, is_image
+from tlaverify.kernel.shapes import is_image
 from tlaverify.kernel.term import Binder, builtin, is_builtin
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.proof_search.problem import Subgoal, add_qed
@@ -15,13 +15,6 @@ def split_primed_conjunction(problem: Subgoal) -> Iterator[StepsProof]:
     """Apply ``split_into_parts`` to a primed conjunction. This strategy runs before those that add facts."""
     if is_divisible(problem.obligation):
         yield from split_into_parts(problem)
-
-
-def split_properties(problem: Subgoal) -> Iterator[StepsProof]:
-    """A step for each liveness property, if the goal says that a specification has several."""
-    claim = problem.claim
-    if not claim.always and len(claim.other) > 1:
-        yield add_qed(*problem.write_steps(build_implication(claim.assumed, later) for later in claim.other))
 
 
 def split_into_parts(problem: Subgoal) -> Iterator[StepsProof]:

@@ -1,0 +1,109 @@
+"""IC3 with quantified lemmas (``tests/data/ic3``).  The other engines are switched off."""
+
+import json
+import os
+import subprocess
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from commands import Finished
+
+from tlaverify.search.invariance.stages.sources import ENGINES
+
+pytestmark = pytest.mark.slow
+
+type Run = Callable[[str], Finished]
+
+MODELS = Path(__file__).parents[3] / "data" / "ic3"
+ALONE = " ".join(f"--without {name}" for own in ENGINES.values() for name in own if name != "ic3")
+FLAGS = f"--jobs 1 --no-cache --without corner-cases {ALONE}"
+GUARDS = {
+    "Circle": r"/\ <<c, n>> \in Above",
+    "Synod": r"/\ promise[a] = b",
+    "Relay": r"/\ holds = {}" + "\n           ",
+    "Counter": r"/\ ticket[c] = serving",
+}
+
+
+def copy(name: str, folder: Path, old: str = "", new: str = "") -> None:
+    text = (MODELS / f"{name}.tla").read_text(encoding="utf-8")
+    assert old in text
+    (folder / f"{name}.tla").write_text(text.replace(old, new), encoding="utf-8")
+
+
+@pytest.mark.parametrize(
+    ("name", "words"),
+    [
+        ("Circle", r"\in Between"),
+        ("Synod", r"<<a, b, v>> \in votes => <<b, v>> \in offers"),
+        ("Relay", r"=> r \in holds"),
+        ("Counter", "issued"),
+    ],
+)
+def test_lemmas_are_found_in_the_users_words(name: str, words: str, run_verify: Run, tmp_path: Path) -> None:
+    copy(name, tmp_path)
+    done = run_verify(f"infer {name}.tla --property Safe --json --write Proof.tla {FLAGS}")
+    assert (done.code, done.json["result"]) == (0, "proved"), done.text
+    lemmas = [lemma["formula"] for lemma in done.json["lemmas"]]
+    assert any(words in lemma for lemma in lemmas), lemmas
+    assert run_verify("check Proof.tla --jobs 1 --no-cache").code == 0
+
+
+@pytest.mark.parametrize("name", GUARDS)
+def test_without_a_guard_there_is_a_trace(name: str, run_verify: Run, tmp_path: Path) -> None:
+    copy(name, tmp_path, GUARDS[name])
+    done = run_verify(f"infer {name}.tla --property Safe --json --trace log.jsonl {FLAGS}")
+    assert (done.code, done.json["result"]) == (10, "false"), done.text
+    log = map(json.loads, (tmp_path / "log.jsonl").read_text(encoding="utf-8").splitlines())
+    assert any(entry["tactic"] == "ic3" and entry["result"] == "counterexample" for entry in log)
+
+
+def test_a_step_out_of_a_stated_type_is_not_cut(run_verify: Run, tmp_path: Path) -> None:
+    # Within this type, two clients never hold the same ticket.  The real fault lies beyond it.
+    copy("Counter", tmp_path, "issued' = issued + 1", "issued' = IF issued = 2 THEN 2 ELSE issued + 1")
+    module = tmp_path / "Counter.tla"
+    module.write_text(
+        module.read_text(encoding="utf-8").replace("issued \\in Nat", "issued \\in 0..1"), encoding="utf-8"
+    )
+    assert run_verify(f"infer Counter.tla --property Safe {FLAGS}").code == 10
+
+
+def test_the_same_seed_gives_the_same_lemmas(installed: str, tmp_path: Path) -> None:
+    copy("Counter", tmp_path)
+    command = [installed, "infer", "Counter.tla", "--property", "Safe", "--json", *FLAGS.split()]
+    found = []
+    for hashing in ("1", "2"):
+        environment = {**os.environ, "PYTHONHASHSEED": hashing}
+        done = subprocess.run(
+            command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=True
+        )
+        found.append(json.loads(done.stdout)["lemmas"])
+    assert found[0] and found[0] == found[1]
+
+
+def _explore_stairway(run_verify: Run, folder: Path, old: str = "", new: str = "") -> Finished:
+    copy("Stairway", folder, old, new)
+    (folder / "Stairway.cfg").write_bytes((MODELS / "Stairway.cfg").read_bytes())
+    return run_verify(f"infer Stairway.tla --max-states 3 --budget 0.2 --json {FLAGS}")
+
+
+def test_a_model_that_is_too_large_gets_an_answer_for_its_constants(run_verify: Run, tmp_path: Path) -> None:
+    done = _explore_stairway(run_verify, tmp_path)
+    assert (done.code, done.json["result"]) == (11, "no invariant")
+    assert done.json["holds_for"] == "Switch = {a, b, c, d} (Stairway.cfg)"
+    lemmas = " ".join(f"--lemma '{lemma['formula']}'" for lemma in done.json["lemmas"])
+    assert run_verify(f"inductive Stairway.tla --fixed-constants --jobs 1 {lemmas}").code == 0
+
+
+def test_its_false_twin_gets_no_such_answer(run_verify: Run, tmp_path: Path) -> None:
+    done = _explore_stairway(
+        run_verify, tmp_path, r"up \ {s} /\ lit' = ~lit", r"up \ {s} /\ lit' = (~lit \/ up = Switch)"
+    )
+    assert done.code == 10 and "holds_for" not in done.json
+
+
+def test_an_open_search_hands_over_its_lemmas(run_verify: Run, tmp_path: Path) -> None:
+    copy("Stairway", tmp_path)
+    done = run_verify(f"infer Stairway.tla --property Safe --budget 0.02 --json {FLAGS}")
+    assert done.code == 11 and any("lit" in lemma["formula"] for lemma in done.json["lemmas"])
