@@ -61,7 +61,7 @@ def test_without_a_guard_there_is_a_trace(name: str, run_verify: Run, tmp_path: 
 
 def test_a_step_out_of_a_stated_type_is_not_cut(run_verify: Run, tmp_path: Path) -> None:
     # Within this type, two clients never hold the same ticket.  The real fault lies beyond it.
-    copy("Counter", tmp_path, "issued' = issued + 1", "issued' = IF issued = 2 THEN 2 ELSE issued + 1")
+    copy("Counter", tmp_path, "issued' = issued + 1", "issued' = (IF issued = 2 THEN 2 ELSE issued + 1)")
     module = tmp_path / "Counter.tla"
     module.write_text(
         module.read_text(encoding="utf-8").replace("issued \\in Nat", "issued \\in 0..1"), encoding="utf-8"

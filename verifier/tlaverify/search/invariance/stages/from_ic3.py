@@ -33,24 +33,6 @@ def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
             raise Violated(found)
         run.on_status(search.progress)
         if isinstance(found, Lemmas):
-            import os
-            import time
-
-            from tlaverify.language.semantics.printing import ONE_LINE, show
-
-            D = os.environ.get("D")
-            if D:
-                print(
-                    f"[{time.process_time():.1f}] LEMMAS",
-                    run.problem.name,
-                    search.progress,
-                    found.is_stable,
-                    len(found.formulas),
-                    flush=True,
-                )
-            if D == "2":
-                for f in found.formulas:
-                    print("    ", " ".join(show(f, ONE_LINE).split())[:400])
             if found.is_stable:
                 yield Wait(Cost.PROOF)
             search.reject((yield from _propose(run, found)))
@@ -75,17 +57,4 @@ def _propose(run: InferenceRun, found: Lemmas) -> Proposals[Mapping[Symbol, Valu
         yield replace(entry.again, aim=Aim.PROOF)
         return None
     counterexample = proof.prover.refute_cell(proof, failed)
-    import os
-    import time
-
-    if os.environ.get("D"):
-        print(
-            f"[{time.process_time():.1f}] REJECTED",
-            failed,
-            counterexample
-            and {
-                c.name: len(v) if isinstance(v, frozenset) else v for c, v in counterexample.constants.items()
-            },
-            flush=True,
-        )
     return counterexample.constants if counterexample else None

@@ -129,10 +129,10 @@ FIRST_ATTEMPTS: Final = {
 }
 ENGINES: Final = {
     "ic3": ("ic3",),
+    "quorums": ("quorum-sequences",),
     "walks": ("constants-from-numerals", "other-constants"),
     "special": (
         "proof-predicates",
-        "quorum-sequences",
         CELLS,
         MINING,
         "holding",
@@ -147,8 +147,9 @@ ENGINES: Final = {
     ),
 }
 """The sources of each engine.  One that comes again is skipped unless lemmas were proved since it ended."""
-_SHARES: Final = {"proof-predicates": 6.0, "quorum-sequences": 6.0}
-"""These seldom apply.  If one does, it mostly succeeds, but only after some twenty seconds."""
+_PREFERRED: Final = ("proof-predicates", "quorum-sequences")
+_PREFERRED_SHARE: Final = 6.0
+"""These seldom apply, but then need some twenty seconds for a goal.  The goals divide this share."""
 QUICK_ATTEMPTS: Final = {"quick attempts": ("hints", MINING)}
 """What ``verify prove`` tries briefly before its own strategies."""
 _FOR_STEPS: Final = frozenset(
@@ -169,11 +170,12 @@ _FOR_STEPS: Final = frozenset(
 
 
 def start_engine(run: InferenceRun, names: Iterable[str]) -> Engine:
+    share = max(1.0, _PREFERRED_SHARE / max(1, len(run.problem.related)))
     for name in names:
         if (name in _FOR_STEPS or not run.problem.steps) and run.ended.get(name) != len(
             run.shared.proved.lemmas
         ):
-            yield Source(name, SOURCES[name](run), _SHARES.get(name, 1.0))
+            yield Source(name, SOURCES[name](run), share if name in _PREFERRED else 1.0)
             run.ended[name] = len(run.shared.proved.lemmas)
 
 
