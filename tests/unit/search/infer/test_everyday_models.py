@@ -16,7 +16,6 @@ from tlaverify.induction.question.subject import Question
 from tlaverify.search.answers.options import Listener
 from tlaverify.search.answers.run import answer_question
 from tlaverify.search.invariance import stages
-from tlaverify.search.invariance.stages.sources import STAGES
 from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
@@ -243,9 +242,8 @@ def test_a_false_twin_is_refuted(
 def test_the_table_keeps_the_rows_that_need_each_other(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """One row is false with five trains.  No stage that searches for lemmas runs."""
-    monkeypatch.setattr(stages, "STAGES", [s for s in STAGES if s.name in ("no-lemmas", "table")])
-    monkeypatch.setattr(stages, "LAST_STAGES", [])
+    """One row is false with five trains.  No engine searches for lemmas."""
+    monkeypatch.setattr(stages, "ENGINES", {})
     few = "Few == running # {} => Cardinality(Trains) < 5"
     replace_in("SingleTrack.tla", "CONSTANT Trains", "EXTENDS FiniteSets, Naturals\nCONSTANT Trains")
     replace_in("SingleTrack.tla", "BoxConsistent ==", f"{few}\nBoxConsistent ==")

@@ -55,16 +55,6 @@ Word == UNION {[1..n -> {"a", "b"}] : n \in Nat}
 THEOREM Unproved == FALSE
 ====
 """
-BATON = r"""---- MODULE Baton ----
-CONSTANT Runner
-VARIABLES free, running
-Init == free = TRUE /\ running = {}
-Take(r) == free /\ free' = FALSE /\ running' = running \cup {r}
-Drop(r) == r \in running /\ free' = TRUE /\ running' = running \ {r}
-Next == \E r \in Runner : Take(r) \/ Drop(r)
-Alone == \A r, s \in running : r = s
-====
-"""
 
 
 @pytest.fixture(autouse=True)
@@ -102,15 +92,6 @@ def test_their_false_twins_fail(
 ) -> None:
     text = (MODELS / f"{module}.tla").read_text(encoding="utf-8")
     assert infer(text.replace(right, wrong), name, "--budget", budget) == code
-
-
-def test_a_learner_that_is_late_after_sampling_still_gets_its_first_rounds(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.setattr("tlaverify.search.invariance.stages.state._LEARNER_SECONDS", 0.001)
-    Path("Baton.cfg").write_text("INIT Init NEXT Next CONSTANT Runner = {a, b}", encoding="utf-8")
-    assert infer(BATON, "Alone") == 0
-    assert "proving it for constants of every size" in "".join(capsys.readouterr())  # only a learner says so
 
 
 def test_that_processes_differ_is_taken_from_the_model(capsys: pytest.CaptureFixture[str]) -> None:

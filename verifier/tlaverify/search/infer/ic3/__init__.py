@@ -17,7 +17,7 @@ In one instance:
     clauses, queries, support, frames   the SAT queries, and IC3 itself
 
 ``search`` is the entry point.  It visits the instances of ``growth``, which ``circuits`` keeps for all goals.
-``statement`` writes the lemmas, and ``replay`` the traces.
+``statement`` and ``labels`` write the lemmas, and ``replay`` the traces.
 """
 
 import os

@@ -30,7 +30,7 @@ from tlaverify.search.infer.ic3.circuits import Circuits, InstanceCircuit
 from tlaverify.search.infer.ic3.clauses import GaveUp
 from tlaverify.search.infer.ic3.frames import Frames, Reachable
 from tlaverify.search.infer.ic3.growth import Growth
-from tlaverify.search.infer.ic3.queries import Claim, Premise, Queries
+from tlaverify.search.infer.ic3.queries import Claim, Entry, Premise, Queries
 from tlaverify.search.infer.ic3.replay import find_untyped, replay_path, shorten_path
 from tlaverify.search.infer.ic3.statement import Writer
 from tlaverify.search.infer.ic3.support import Graph, Supports
@@ -48,12 +48,14 @@ class Lemmas(Struct, frozen=True):
 
     premises   for the goal (None), each new lemma and perhaps the types, the lemmas that it seems to need.
     families   for each family of sets such as quorums, conjectures about it by their preferred names.
+    reasons    for a lemma and what needs it, the action that would otherwise break that.
     is_stable  whether the guess has held in all larger instances that were tried.  It is worth more effort.
     """
 
     typing: Typing
     premises: Mapping[Term | None, Sequence[Term]]
     families: Mapping[Term, Mapping[str, Term]]
+    reasons: Mapping[tuple[Term, Term | None], str]
     is_stable: bool = False
 
     @property
@@ -296,4 +298,18 @@ class Ic3Search:
             instances = [queries.machine.states.sized.instance]
             families = guess_facts_for_lemmas(instances, [*formulas.values()])
             families |= guess_family_operator_facts(instances, typing.types)
-        return Lemmas(typing, premises, families=families)
+        return Lemmas(typing, premises, families, _find_reasons(graph, formulas, queries))
+
+
+def _find_reasons(graph: Graph, formulas: Mapping[Cube, Term], queries: Queries) -> dict[tuple[Term, Term | None], str]:
+    machine = queries.machine
+    reasons = {}
+    for target, premises in graph.items():
+        own = [one for one in (*premises, target) if isinstance(one, Cube)]
+        for lemma in own:
+            pair = formulas[lemma], formulas[target] if target else None
+            if pair[0] != pair[1] and pair not in reasons:
+                entry = queries.find_entry(target, [one for one in own if one != lemma])
+                if isinstance(entry, Entry):
+                    reasons[pair] = machine.states.blueprint.system.actions[machine.actions[entry.step.action].action].name
+    return reasons

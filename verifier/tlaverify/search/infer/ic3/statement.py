@@ -30,6 +30,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.ic3.labels import LabelSets
 from tlaverify.search.infer.ic3.vocabulary import Cube, Literal, Role, Vocabulary
 from tlaverify.search.shortening.simplify import negate
 
@@ -43,7 +44,8 @@ class Writer:
 
     def __init__(self, system: TransitionSystem, vocabulary: Vocabulary, taken: Container[str]) -> None:
         self._system: Final = system
-        self._predicates: Final = vocabulary.predicates
+        self._labels: Final = LabelSets(vocabulary.predicates)
+        self._predicates: Final = self._labels.predicates
         self._taken: Final = taken
         self._usual: Final[dict[Term, Counter[str]]] = {}
         """The names of the specification's own variables over each set."""
@@ -53,7 +55,13 @@ class Writer:
                 self._usual.setdefault(unfold_head(bound.domain, system.own), Counter())[found[0]] += 1
 
     def state_all(self, cubes: Sequence[Cube]) -> dict[Cube, Term]:
-        """The formula that states each cube.  Among many, those with a common premise share one."""
+        """The formula that states each cube.  Several may share one."""
+        joined = self._labels.join(cubes)
+        formulas = self._group(list(dict.fromkeys(joined.values())))
+        return {cube: formulas[own] for cube, own in joined.items()}
+
+    def _group(self, cubes: Sequence[Cube]) -> dict[Cube, Term]:
+        """Among many cubes, those with a common premise get one formula."""
         formulas: dict[Cube, Term] = {}
         left = list(cubes)
         while len(cubes) > _FEW_LEMMAS and left:

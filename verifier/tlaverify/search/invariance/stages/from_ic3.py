@@ -8,7 +8,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.traces.trace import Trace, Violated
-from tlaverify.search.infer.learn.proof_graph import LemmaProposal
+from tlaverify.search.infer.learn.proof_graph import LemmaProposal, Reason
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals, Wait
 from tlaverify.search.invariance.stages.state import InferenceRun
 lazy from tlaverify.search.infer.ic3.search import Ic3Search, Lemmas, NoLemmas
@@ -54,7 +54,8 @@ def _propose(run: InferenceRun, found: Lemmas) -> Proposals[Mapping[Symbol, Valu
         if failed is None:
             note_progress()
     if failed is None:
-        yield replace(entry.again, aim=Aim.PROOF)
+        reasons = (Reason(wrap(lemma), wrap(row) if row else None, action) for (lemma, row), action in found.reasons.items())
+        yield replace(entry.again, aim=Aim.PROOF, reasons=tuple(reasons))
         return None
     counterexample = proof.prover.refute_cell(proof, failed)
     return counterexample.constants if counterexample else None
