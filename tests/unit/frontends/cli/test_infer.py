@@ -16,6 +16,7 @@ from named_problems import read_problem
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.frontends.cli.start import run
+from tlaverify.induction.engine.trace import tracing
 from tlaverify.induction.problem.additions import open_module
 from tlaverify.induction.question.context import QuestionContext
 from tlaverify.induction.question.subject import Question, read_subject
@@ -249,10 +250,16 @@ def test_ctrl_c_keeps_what_was_found(folder: Path) -> None:
             outcome: Inference = infer(InferenceRun(problem, shared, prover, reported))
         return "\n".join(outcome_lines(problem, outcome, 96))
 
-    reports: list[str] = []
-    describe_search(reports.append)
-    said = [describe_search(call_at(number + 1, press_ctrl_c)) for number in range(len(reports))]
-    assert all("interrupted" in text or "unfinished" in text for text in said)
+    def interrupt_everywhere(*without: str) -> list[str]:
+        reports: list[str] = []
+        with tracing(None, without):
+            describe_search(reports.append)
+            said = [describe_search(call_at(number + 1, press_ctrl_c)) for number in range(len(reports))]
+        assert all("interrupted" in text or "unfinished" in text for text in said)
+        return said
+
+    assert any(" ==\n" in text and "neither proved nor refuted" in text for text in interrupt_everywhere())
+    said = interrupt_everywhere("ic3", "mining")
     assert any(
         "interrupted; Safe holds in this state, and the next step makes Safe false:" in s for s in said
     )

@@ -2,7 +2,10 @@
 
 import json
 import subprocess
+from collections.abc import Callable
 from pathlib import Path
+
+from commands import Finished
 
 MODULE = r"""---- MODULE Lock ----
 CONSTANT Proc
@@ -18,12 +21,21 @@ Spec == Init /\ [][Next]_vars
 Alone == \A i, j \in Proc : pc[i] = "write" /\ pc[j] = "write" => i = j
 ====
 """
+ONLY_LEARNER = ("--without", "ic3", "--without", "mining")
+
+
+def test_the_general_engine_joins_labels(run_verify: Callable[[str], Finished], tmp_path: Path) -> None:
+    (tmp_path / "Lock.tla").write_text(MODULE, encoding="utf-8")
+    lemmas = run_verify("infer Lock.tla --property Alone --json").json["lemmas"]
+    (joined,) = (lemma for lemma in lemmas if "owner" in lemma["formula"])
+    assert joined["formula"] == r'\A i \in Proc : pc[i] \in {"free", "read", "write"} => i \in owner'
+    assert {need["against"] for need in joined["needed"]} == {"Start"}
 
 
 def test_one_lemma_for_several_labels(loaded: str, tmp_path: Path) -> None:
     (tmp_path / "Lock.tla").write_text(MODULE, encoding="utf-8")
     done = subprocess.run(
-        [loaded, "infer", "Lock.tla", "--property", "Alone", "--json", "--report", "page.html"],
+        [loaded, "infer", "Lock.tla", "--property", "Alone", "--json", "--report", "page.html", *ONLY_LEARNER],
         cwd=tmp_path, capture_output=True, text=True, check=False,
     )  # fmt: skip
     assert done.returncode == 0, done.stderr

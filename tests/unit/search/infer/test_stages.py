@@ -116,7 +116,7 @@ def test_an_open_step_cites_no_theorem_of_the_module(capsys: pytest.CaptureFixtu
 
 def test_a_file_with_two_modules_is_listed_as_by_tlc(capsys: pytest.CaptureFixture[str]) -> None:
     Path("Joined.cfg").write_text("INIT Init NEXT Next CONSTANT Nat <- [Words]Few", encoding="utf-8")
-    assert infer(JOINED, "Short", "--budget", "0.05") == 11
+    assert infer(JOINED, "Short", "--budget", "0.05", "--without", "ic3") == 11  # it would find a longer word
     assert "Short is true in all 6 states" in capsys.readouterr().out
     assert run(["all", "Joined.tla", "--jobs", "1", "--no-cache"]) == 11  # Unproved has no proof
 

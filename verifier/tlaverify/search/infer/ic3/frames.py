@@ -78,7 +78,10 @@ class Frames:
     def list_useful(self) -> list[Cube]:
         """The cheapest lemmas that have reached the last frame."""
         lemmas = self.inductive or self._list_frame(self.top) or []
-        return sorted(lemmas, key=self._literals.vocabulary.compute_cost)[:_USEFUL]
+        vocabulary = self._literals.vocabulary
+        return sorted((cube for cube in lemmas if not vocabulary.has_pin(cube)), key=vocabulary.compute_cost)[
+            :_USEFUL
+        ]
 
     def _list_frame(self, level: int) -> list[Cube] | None:
         """None for the initial states."""

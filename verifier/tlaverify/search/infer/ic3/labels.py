@@ -22,7 +22,11 @@ class LabelSets:
         """For a test of labels: the first test of the same path, and the tests of its single labels."""
         firsts: dict[Term, int] = {}
         for number, predicate in enumerate(predicates):
-            if predicate.role is Role.LATCH and is_builtin(predicate.term, "=") and isinstance(predicate.term.args[1], Str):
+            if (
+                predicate.role is Role.LATCH
+                and is_builtin(predicate.term, "=")
+                and isinstance(predicate.term.args[1], Str)
+            ):
                 test = predicate.apply([ref(placeholder(f"p{n}")) for n in range(len(predicate.sorts))])
                 assert isinstance(test, Apply)
                 self._labels[number] = firsts.setdefault(test.args[0], number), frozenset([number])
@@ -43,7 +47,10 @@ class LabelSets:
             if len(group) < 2:
                 return joined
             united = self._unite([*group.values()])
-            new = make_cube(key.sorts, (Literal(united, one.variables) if one.predicate < 0 else one for one in key.literals))
+            new = make_cube(
+                key.sorts,
+                (Literal(united, one.variables) if one.predicate < 0 else one for one in key.literals),
+            )
             joined = {cube: new if old in group else old for cube, old in joined.items()}
 
     def _unite(self, numbers: Sequence[int]) -> int:
@@ -54,5 +61,7 @@ class LabelSets:
             self._labels[len(self.predicates)] = labels
             tests = [self.predicates[number].term for number in (first, *sorted(labels[1]))]
             path, *options = (test.args[n > 0] for n, test in enumerate(tests) if isinstance(test, Apply))
-            self.predicates.append(replace(self.predicates[first], term=builtin("\\in", path, builtin("{}", *options))))
+            self.predicates.append(
+                replace(self.predicates[first], term=builtin("\\in", path, builtin("{}", *options)))
+            )
         return self._numbers[labels]

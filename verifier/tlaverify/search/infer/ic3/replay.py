@@ -84,8 +84,8 @@ def replay_path(machine: Machine, path: Path, goal: Term) -> Trace | None:
 
     def is_true(claim: Term, before: dict[Symbol, Value], after: dict[Symbol, Value] | None = None) -> bool:
         witnesses = (*sized.grounder.integers, *(after or before).values())
-        # Unlike TLC, this gives a CASE with overlapping arms no value, so the trace needs no such reading.
-        meaning = replace(fixed.interpret(before, after, witnesses), first_arm=False)
+        # Unlike TLC, this gives no value to 1 = "a", or to a CASE with overlapping arms.
+        meaning = replace(fixed.interpret(before, after, witnesses), apart=False, first_arm=False)
         return evaluate_claim(claim, meaning) is True
 
     last = next((number for number, state in enumerate(states) if is_true(negation(goal), state)), None)

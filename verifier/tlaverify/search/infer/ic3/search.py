@@ -40,6 +40,8 @@ from tlaverify.search.infer.ic3.walks import Path
 _MAX_RETYPINGS: Final = 8
 _MAX_INSTANCES: Final = 12
 """If each size needs further lemmas, the atoms cannot say what they have in common."""
+_MAX_PINNED: Final = 2
+"""The same holds if so many instances in a row need lemmas about single numbers."""
 _FAILURES: Final = (GaveUp, NotExplored, *TOO_LARGE)
 
 
@@ -100,7 +102,8 @@ class Ic3Search:
         self._circuit: InstanceCircuit | None = None
         self._frames: Frames | None = None
         self._writer: Writer | None = None
-        self._last: list[Term] = []
+        self.sufficient: list[Term] = []
+        """The lemmas that have made the goal inductive in the last instance."""
         self._steps: Final = self._search()
 
     @property
@@ -113,12 +116,12 @@ class Ic3Search:
     @property
     def has_samples(self) -> bool:
         """Whether the system has turned out to have a circuit."""
-        return self._frames is not None or bool(self._last)
+        return self._frames is not None or bool(self.sufficient)
 
-    def list_useful_lemmas(self) -> list[Term]:
-        """Those that have sufficed in the last instance, or else the cheapest of the last frame."""
-        if self._last or self._frames is None or self._writer is None:
-            return self._last
+    def list_likely_lemmas(self) -> list[Term]:
+        """The cheapest ones of the last frame."""
+        if self._frames is None or self._writer is None:
+            return []
         return list(dict.fromkeys(self._writer.state_all(self._frames.list_useful()).values()))
 
     def advance(self, proved: Sequence[Term], seconds: float) -> Lemmas | Trace | NoLemmas:
@@ -197,11 +200,16 @@ class Ic3Search:
     def _grow(self, growth: Growth, typing: Typing) -> _Steps[None]:
         self._writer = Writer(self._problem.system, growth.circuits.blueprint.vocabulary, self._taken)
         seeds = growth.circuits.seeds.get(self._problem.searched, [])
+        pinned = 0
         for _ in range(_MAX_INSTANCES):
             queries, seeds, graph = yield from self._solve(growth.current, typing, seeds)
             growth.circuits.seeds[self._problem.searched] = seeds
             lemmas = self._write_lemmas(graph, typing, queries)
-            self._last = [lemma for lemma in lemmas.formulas if lemma not in self._proved]
+            has_pins = any(cube and queries.literals.vocabulary.has_pin(cube) for cube in graph)
+            pinned = pinned + 1 if has_pins and self._model is None else 0
+            if pinned > _MAX_PINNED:
+                return
+            self.sufficient = [] if has_pins else [one for one in lemmas.formulas if one not in self._proved]
             larger = yield from self._find_failure(growth.list_small(), graph, typing)
             if larger is None:
                 yield lemmas
@@ -301,7 +309,9 @@ class Ic3Search:
         return Lemmas(typing, premises, families, _find_reasons(graph, formulas, queries))
 
 
-def _find_reasons(graph: Graph, formulas: Mapping[Cube, Term], queries: Queries) -> dict[tuple[Term, Term | None], str]:
+def _find_reasons(
+    graph: Graph, formulas: Mapping[Cube, Term], queries: Queries
+) -> dict[tuple[Term, Term | None], str]:
     machine = queries.machine
     reasons = {}
     for target, premises in graph.items():
@@ -311,5 +321,7 @@ def _find_reasons(graph: Graph, formulas: Mapping[Cube, Term], queries: Queries)
             if pair[0] != pair[1] and pair not in reasons:
                 entry = queries.find_entry(target, [one for one in own if one != lemma])
                 if isinstance(entry, Entry):
-                    reasons[pair] = machine.states.blueprint.system.actions[machine.actions[entry.step.action].action].name
+                    reasons[pair] = machine.states.blueprint.system.actions[
+                        machine.actions[entry.step.action].action
+                    ].name
     return reasons

@@ -108,8 +108,10 @@ class Writer:
         self, cube: Cube, literals: Sequence[Literal], outer: Mapping[int, Symbol], used: set[str]
     ) -> Term:
         """That no values of the other variables satisfy these literals of the cube."""
+        literals = sorted(literals, key=self._rank_literal)
+        mentioned = [*dict.fromkeys(v for one in literals for v in one.variables if v not in outer)]
         inner = sorted(
-            {*range(len(cube.sorts))} - {*outer}, key=lambda v: (cube.sorts.index(cube.sorts[v]), v)
+            mentioned, key=lambda v: [cube.sorts[other] for other in mentioned].index(cube.sorts[v])
         )
         sorts = [cube.sorts[variable] for variable in inner]
         own = self._name_variables(sorts, used)
@@ -117,7 +119,7 @@ class Writer:
         symbols = [named[variable] for variable in range(len(cube.sorts))]
         given: list[Term] = []
         shown: list[Term] = []
-        for literal in sorted(literals, key=lambda one: (self._predicates[one.predicate].is_side, one)):
+        for literal in literals:
             formula = self._state_literal(literal, symbols)
             if is_builtin(formula, "~"):
                 shown.append(formula.args[0])
@@ -134,6 +136,11 @@ class Writer:
             shown.append(negate(last))
         body = self._rename_inner(build_implication(given, disjunction(shown)), used)
         return forall(map(Bound, own, sorts), body)
+
+    def _rank_literal(self, literal: Literal) -> tuple[bool, bool, Literal]:
+        """Premises about the state come first, so that their variables are numbered first."""
+        predicate = self._predicates[literal.predicate]
+        return predicate.is_side, predicate.term is None or is_builtin(predicate.term, "~"), literal
 
     def _state_literal(self, literal: Literal, symbols: Sequence[Symbol]) -> Term:
         predicate = self._predicates[literal.predicate]

@@ -150,6 +150,10 @@ class Vocabulary:
         used = {variable for literal in binding for variable in literal.variables}
         return make_cube(cube.sorts, (literal for literal in kept if used.issuperset(literal.variables)))
 
+    def has_pin(self, cube: Cube) -> bool:
+        """Whether it names a number that the specification does not.  It then mostly holds by accident."""
+        return any(self.predicates[literal.predicate].role is Role.PIN for literal in cube.literals)
+
     def compute_cost(self, cube: Cube) -> int:
         literals = sum(self.predicates[literal.predicate].cost for literal in cube.literals)
         return literals + VARIABLE_COST * len(cube.sorts)

@@ -23,7 +23,7 @@ from tlaverify.search.invariance.decide import decide_proposals
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.invariance.stages.sources import ENGINES, FIRST_ATTEMPTS, QUICK_ATTEMPTS, start_engine
 from tlaverify.search.invariance.stages.state import InferenceRun
-from tlaverify.search.invariance.stages.stuck import explain_open_goal
+from tlaverify.search.invariance.stages.stuck import explain_open_goal, prefer_lemmas_of_ic3
 from tlaverify.search.invariance.stages.without_search import propose_proved_conjuncts
 
 _QUICK_SECONDS: Final = 4.0
@@ -56,7 +56,9 @@ def infer(run: InferenceRun, quick: bool = False) -> Inference:
     except Violated as violated:
         return Falsified(violated.trace, tuple(suggest_assumptions(run.problem, violated.trace)))
     except KeyboardInterrupt:
-        return replace(run.partial(), interrupted=True)
+        partial = run.partial()
+        partial = prefer_lemmas_of_ic3(run, partial) if isinstance(partial, Inconclusive) else partial
+        return replace(partial, interrupted=True)
     except BudgetSpent:
         found = run.best if isinstance(run.best, Synthesised) else run.nearly_proved or run.partial()
         if isinstance(found, Synthesised):

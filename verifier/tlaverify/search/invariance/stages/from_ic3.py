@@ -24,6 +24,7 @@ def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
     yield Wait(Cost.WRITTEN)
     problem = replace(run.problem, typing=run.shared.typing or run.problem.typing)
     search = run.ic3 = Ic3Search(problem, run.shared.circuits, model.whole.taken, run.prover.options.seed)
+    is_first = True
     while True:
         with suspend_checkpoints():
             found = search.advance(model.statements, SLICE)
@@ -33,6 +34,9 @@ def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
             raise Violated(found)
         run.on_status(search.progress)
         if isinstance(found, Lemmas):
+            if is_first:
+                run.on_stage("proving it for constants of every size")
+            is_first = False
             if found.is_stable:
                 yield Wait(Cost.PROOF)
             search.reject((yield from _propose(run, found)))
@@ -47,14 +51,16 @@ def _propose(run: InferenceRun, found: Lemmas) -> Proposals[Mapping[Symbol, Valu
     budget = Cost.FULL_PROOF if found.is_stable else Cost.WRITTEN
     entry = yield Proposal(replace(run.problem, typing=found.typing), lemmas, budget, Aim.ENTRY)
     proof = entry.proof
-    run.on_stage("proving it for constants of every size")
     failed = None
     while failed is None and (keys := proof.graph.list_open_cells()[:_CELLS_AT_ONCE]):
         failed = proof.prove_cells(budget, keys, locate=True)
         if failed is None:
             note_progress()
     if failed is None:
-        reasons = (Reason(wrap(lemma), wrap(row) if row else None, action) for (lemma, row), action in found.reasons.items())
+        reasons = (
+            Reason(wrap(lemma), wrap(row) if row else None, action)
+            for (lemma, row), action in found.reasons.items()
+        )
         yield replace(entry.again, aim=Aim.PROOF, reasons=tuple(reasons))
         return None
     counterexample = proof.prover.refute_cell(proof, failed)

@@ -25,8 +25,8 @@ from tlaverify.search.invariance.stages.with_lemmas import propose_after_long_se
 from tlaverify.search.invariance.stages.without_search import propose_no_lemmas, propose_own_predicates
 from tlaverify.search.invariance.turns import Engine, Source
 
-_PROOF_PREDICATES: Final = 3
-"""Many modules have one or two invariants that their model does not check."""
+_FEW_GOALS: Final = 2
+"""A property and its types.  For more goals, ``cells`` tries the same predicates at less cost."""
 
 type _Propose = Callable[[InferenceRun], Proposals[None]]
 
@@ -49,18 +49,18 @@ def _await_invariants(run: InferenceRun) -> Proposals[None]:
 
 
 def _propose_proof_predicates(run: InferenceRun) -> Proposals[None]:
-    """Several state predicates that nothing uses or checks are meant for a proof."""
+    """A true state predicate that nothing uses or checks is probably meant for a proof."""
     problem = run.problem
     system = problem.system
     used = symbols_in(conjunction([system.specification, problem.goal, *problem.related]), system.definitions)
     unused = {s for s in system.own if not s.arity and s.level is Level.STATE and s not in used}
-    if len(unused) < _PROOF_PREDICATES:
+    if not unused or len(problem.related) > _FEW_GOALS:
         return
     yield Wait(Cost.WRITTEN)
     true = []
     with suppress(NotExplored):
         true = list_true_definitions(run.get_small_space().get_instances(problem))
-    if sum(term.op in unused for term in true) >= _PROOF_PREDICATES:
+    if any(term.op in unused for term in true):
         yield from propose_own_predicates(run)
         run.ended["own-predicates"] = len(run.shared.proved.lemmas)
 
@@ -125,14 +125,13 @@ SOURCES: Final[dict[str, _Propose]] = {
 """``--trace`` records them by these names."""
 
 FIRST_ATTEMPTS: Final = {
-    "first attempts": ("no-lemmas", "table", "hints", "corner-cases", "other-invariants")
+    "first attempts": ("no-lemmas", "table", "hints", "corner-cases", "other-invariants", "proof-predicates")
 }
 ENGINES: Final = {
     "ic3": ("ic3",),
     "quorums": ("quorum-sequences",),
     "walks": ("constants-from-numerals", "other-constants"),
     "special": (
-        "proof-predicates",
         CELLS,
         MINING,
         "holding",
@@ -147,9 +146,8 @@ ENGINES: Final = {
     ),
 }
 """The sources of each engine.  One that comes again is skipped unless lemmas were proved since it ended."""
-_PREFERRED: Final = ("proof-predicates", "quorum-sequences")
-_PREFERRED_SHARE: Final = 6.0
-"""These seldom apply, but then need some twenty seconds for a goal.  The goals divide this share."""
+_QUORUM_SHARE: Final = 6.0
+"""That learner seldom applies, but then needs some twenty seconds for a goal.  The goals divide this."""
 QUICK_ATTEMPTS: Final = {"quick attempts": ("hints", MINING)}
 """What ``verify prove`` tries briefly before its own strategies."""
 _FOR_STEPS: Final = frozenset(
@@ -170,12 +168,12 @@ _FOR_STEPS: Final = frozenset(
 
 
 def start_engine(run: InferenceRun, names: Iterable[str]) -> Engine:
-    share = max(1.0, _PREFERRED_SHARE / max(1, len(run.problem.related)))
+    share = max(1.0, _QUORUM_SHARE / max(1, len(run.problem.related)))
     for name in names:
         if (name in _FOR_STEPS or not run.problem.steps) and run.ended.get(name) != len(
             run.shared.proved.lemmas
         ):
-            yield Source(name, SOURCES[name](run), share if name in _PREFERRED else 1.0)
+            yield Source(name, SOURCES[name](run), share if name == "quorum-sequences" else 1.0)
             run.ended[name] = len(run.shared.proved.lemmas)
 
 

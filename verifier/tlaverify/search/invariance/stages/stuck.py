@@ -51,7 +51,7 @@ _JUDGEMENTS: Final = {
 def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
     """Complete the result of a search.  This does not pause, so it can follow BudgetSpent."""
     model, problem = run.shared.proved, run.problem
-    found = _prefer_lemmas_of_ic3(run, found)
+    found = prefer_lemmas_of_ic3(run, found)
     known = run.list_related_lemmas(problem.stated)
     lemmas = [*model.statements, *(lemma.formula for lemma in found.lemmas)]
     with suspend_checkpoints():
@@ -68,9 +68,11 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
         )
 
 
-def _prefer_lemmas_of_ic3(run: InferenceRun, found: Inconclusive) -> Inconclusive:
-    """They are inductive in some instance.  A learner's are only known to be true in its samples."""
-    useful = run.ic3.list_useful_lemmas() if run.ic3 else []
+def prefer_lemmas_of_ic3(run: InferenceRun, found: Inconclusive) -> Inconclusive:
+    """Lemmas that have sufficed in an instance are better than a learner's, which only fit its samples."""
+    if run.ic3 is None:
+        return found
+    useful = run.ic3.sufficient or ([] if found.lemmas else run.ic3.list_likely_lemmas())
     if not useful:
         return found
     proof = run.shared.proved.propose_predicates(run.problem, useful)
