@@ -110,4 +110,25 @@ LEMMA CountOfSingleton_proof ==
 <1>1. Count(Append(<<>>, e), Test) = Count(<<>>, Test) + (IF Test(e) THEN 1 ELSE 0) BY <<>> \in Seq({e}), Step
 <1>2. Count(<<>>, Test) = 0 BY <<>> \in Seq({e}), Zero
 <1> QED BY <1>1, <1>2, Append(<<>>, e) = <<e>>
+
+LEMMA CountOfSelection_proof ==
+  ASSUME NEW Test(_), NEW s
+  PROVE  LET t == SelectSeq(s, Test)
+         IN  IsSequence(s) => Len(t) = Count(s, Test)
+<1> DEFINE F(q) == SelectSeq(q, Test)
+           C(q) == Count(q, Test)
+           P(q) == Len(F(q)) = C(q)
+<1>1. ASSUME NEW S, s \in Seq(S) PROVE P(s)
+  <2>1. F(<<>>) = <<>> OBVIOUS
+  <2>2. C(<<>>) = 0 BY <<>> \in Seq(S), Zero
+  <2>3. ASSUME NEW q \in Seq(S), NEW e \in S, P(q) PROVE P(Append(q, e))
+    <3>1. Len(F(Append(q, e))) = Len(F(q)) + (IF Test(e) THEN 1 ELSE 0) OBVIOUS
+    <3>2. C(Append(q, e)) = C(q) + (IF Test(e) THEN 1 ELSE 0) BY Step
+    <3> HIDE DEF F, C
+    <3> QED BY <2>3, <3>1, <3>2
+  <2>4. P(<<>>) BY <2>1, <2>2
+  <2> HIDE DEF P
+  <2>5. \A q \in Seq(S) : P(q) BY <2>3, <2>4, SequencesInductionAppend
+  <2> QED BY <1>1, <2>5
+<1> QED BY <1>1 DEF IsSequence
 =============================================================================

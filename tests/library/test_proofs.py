@@ -82,6 +82,7 @@ def test_the_laws_of_sums_are_not_needed_in_their_own_proofs() -> None:
         (laws.SIZES, ("typed-inl", "untyped", "uninterpreted")),
         (laws.NUMBERS, ("typed-inl", "untyped", "uninterpreted")),
         (laws.POSITIONS, ("typed-def", "untyped")),
+        (laws.COMPARISONS, ("typed-def", "untyped")),
         (laws.CHOICES, ("typed-def", "untyped")),
         (laws.SEQUENCES, ("typed-def", "untyped")),
     ],
@@ -94,7 +95,7 @@ def test_laws_are_not_needed_in_their_own_proofs(own: laws.LawSet, encodings: tu
     for obligation in (o for t in obligations_of(program.main, program) for o in t.obligations):
         form = prepare(obligation)
         if laws.instantiate_laws(
-            replace(own, most=1, is_open=True), form.hypotheses, form.goal, Lemmas(form.notation)
+            replace(own, is_open=True), form.hypotheses, form.goal, Lemmas(form.notation)
         ):
             with_laws.append(obligation)
     options = Options(jobs=1, budget=BUDGET, encodings=encodings)

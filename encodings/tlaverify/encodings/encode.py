@@ -34,7 +34,7 @@ from tlaverify.obligations.temporal.leaf import decide_temporal
 
 __all__ = ["STRATEGIES", "VERSION", "NotApplicable", "encode", "encode_named", "form_digest", "hypotheses_of"]
 
-VERSION: Final = "50"
+VERSION: Final = "51"
 """The version of the encodings. It must change whenever the text of some query may change."""
 
 

@@ -11,6 +11,7 @@ import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
+from itertools import islice, permutations
 from typing import Final
 
 from msgspec import Struct
@@ -22,10 +23,10 @@ from tlaverify.encodings.sites import TermSite, generalise, list_sites
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind, open_let
 from tlaverify.kernel.declarations import declared_in
 from tlaverify.kernel.instantiation import NotInstantiable
-from tlaverify.kernel.rewrite import beta, canonical, subterms
+from tlaverify.kernel.rewrite import beta, canonical, children, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.shapes import is_choose
-from tlaverify.kernel.term import Apply, Binder, Lambda, Let, Num, Symbol, Term
+from tlaverify.kernel.term import Apply, Binder, Lambda, Let, Num, Symbol, Term, builtin
 from tlaverify.kernel.work import at_most
 
 
@@ -36,6 +37,7 @@ class LawSet(Struct, frozen=True):
     most         the largest number of instances for one sequent.  The goal's terms get theirs first.
     generations  how often the terms of an instance may get instances in turn.
     is_open      whether terms with bound variables get instances, too.
+    has_pairs    whether each trigger is a pair ``<<a, b>>``, which two different terms must match.
     """
 
     module: str
@@ -43,6 +45,7 @@ class LawSet(Struct, frozen=True):
     most: int
     generations: int = 0
     is_open: bool = False
+    has_pairs: bool = False
 
     def is_needed(self, statements: Sequence[Term], lemmas: Lemmas) -> bool:
         """Whether the statements have one of the operators, or had it before it was expanded."""
@@ -53,6 +56,7 @@ class LawSet(Struct, frozen=True):
 
 SELECTIONS: Final = LawSet("ImplicitSelections", frozenset({"SelectSeq"}), 24, generations=3, is_open=True)
 POSITIONS: Final = LawSet("ImplicitPositions", frozenset({"SelectSeq"}), 4, is_open=True)
+COMPARISONS: Final = LawSet("ImplicitComparisons", frozenset({"SelectSeq"}), 8, has_pairs=True)
 BAGS: Final = LawSet("ImplicitBags", frozenset({"BagCardinality"}), 16, generations=3, is_open=True)
 COUNTS: Final = LawSet("ImplicitCounts", frozenset({"Len", "DOMAIN"}), 16, generations=2, is_open=True)
 NUMBERS: Final = LawSet("ImplicitNumbers", frozenset({"CHOOSE"}), 4)
@@ -75,9 +79,12 @@ def instantiate_laws(laws: LawSet, known: Sequence[Term], goal: Term, lemmas: Le
     statements = (goal, *known)
     if not laws.is_needed(statements, lemmas):
         return []
-    chooser = _Chooser(Triggers(laws, Aliases(known), lemmas), laws)
-    for statement in statements:
-        chooser.visit(statement, laws.generations)
+    chooser = _Chooser(Triggers(laws, Aliases(known, lemmas.notation.forms), lemmas), laws)
+    if laws.has_pairs:
+        chooser.visit_pairs(statements)
+    else:
+        for statement in statements:
+            chooser.visit(statement, laws.generations)
     return chooser.facts
 
 
@@ -92,20 +99,27 @@ class Triggers:
         self._lemmas = lemmas
         self._aliases = aliases
         self._laws = _read_laws(laws.module, lemmas.list_visible(laws.module))
+        triggers = (law.trigger for own in self._laws.values() for law in own)
+        heads = {read_head(part) for t in triggers for part in (children(t) if laws.has_pairs else (t,))}
         self._calls = {
             form: call
             for call, form in lemmas.notation.forms.items()
-            if isinstance(call, Lambda) and read_head(call.body) in self._laws
+            if isinstance(call, Lambda) and read_head(call.body) in heads
         }
-        self.heads: Final[set[Head]] = {*self._laws, *self._calls}
+        self.heads: Final[set[Head]] = {*heads, *self._calls}
 
     def is_site(self, term: Term) -> bool:
         return read_head(term) in self.heads
 
+    def restore_call(self, term: Term) -> Term:
+        """The call with operators as arguments, if the term is its first-order form."""
+        if isinstance(term, Apply) and term.op in self._calls:
+            return beta(self._calls[term.op], term.args)
+        return term
+
     def instantiate_at(self, term: Term) -> Iterator[Fact]:
         """The laws whose triggers match the term.  They have its free variables."""
-        if isinstance(term, Apply) and term.op in self._calls:
-            term = beta(self._calls[term.op], term.args)
+        term = self.restore_call(term)
         for law in self._laws.get(read_head(term), ()):
             for found in match_trigger(law.trigger, term, law.variables, self._aliases):
                 values = [found.get(variable) or _make_arbitrary(variable) for variable in law.variables]
@@ -130,6 +144,14 @@ class _Chooser:
                 self._visited.add(site)
                 for fact in self._triggers.instantiate_at(site.term):
                     self._add(generalise(fact, site.bounds), generations)
+
+    def visit_pairs(self, formulas: Sequence[Term]) -> None:
+        """Add the instances for two closed terms, which may stand in different formulas."""
+        sites = dict.fromkeys(site for formula in formulas for site in self._list_sites(formula))
+        terms = [self._triggers.restore_call(site.term) for site in islice(sites, self._set.most)]
+        for pair in permutations(terms, 2):
+            for fact in self._triggers.instantiate_at(builtin("<<>>", *pair)):
+                self._add(fact, 0)
 
     def _add(self, fact: Fact, generations: int) -> None:
         key = canonical(fact.term)

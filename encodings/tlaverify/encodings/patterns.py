@@ -10,7 +10,7 @@ Source for the operators: D. Miller, "A Logic Programming Language with Lambda-A
 Variables, and Simple Unification", 1991.
 """
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import batched, islice
 from typing import Final
 
@@ -47,9 +47,13 @@ def read_head(term: Term) -> Head:
 
 
 class Aliases:
-    """What terms may be equal to, according to the equations that the hypotheses assert in some case."""
+    """What terms may be equal to, according to the equations that the hypotheses assert in some case.
 
-    def __init__(self, hypotheses: Sequence[Term]) -> None:
+    forms  the first-order symbols that stand for calls with operators as arguments.
+    """
+
+    def __init__(self, hypotheses: Sequence[Term], forms: Mapping[Term, Symbol] = frozendict()) -> None:
+        self._calls = {form: call for call, form in forms.items() if isinstance(call, Lambda)}
         self._equal: dict[Term, list[Term]] = {}
         for left, right in (sides for h in hypotheses for sides in _list_equations(h)):
             self._equal.setdefault(left, []).append(right)
@@ -64,7 +68,9 @@ class Aliases:
 
     def _step(self, term: Term) -> Iterator[Term]:
         yield from self._equal.get(term, ())
-        if is_builtin(term, "IF"):
+        if isinstance(term, Apply) and term.op in self._calls:
+            yield beta(self._calls[term.op], term.args)
+        elif is_builtin(term, "IF"):
             yield from term.args[1:]
         elif is_builtin(term, "DOMAIN"):
             yield builtin("..", Num(1), builtin("Len", *term.args))

@@ -24,6 +24,7 @@ from tlaverify.encodings.instances import instances
 from tlaverify.encodings.laws import (
     BAGS,
     CHOICES,
+    COMPARISONS,
     COUNTS,
     NUMBERS,
     POSITIONS,
@@ -284,7 +285,7 @@ def _elaborate(state: Branch, goal: Term, how: Splitting, lemmas: Lemmas) -> Ter
     for axiom in choice_facts(known, goal):
         state.assume(axiom)
     chosen = instantiate_laws(CHOICES, known, goal, lemmas)
-    others = (POWERS, SEQUENCES, POSITIONS) if how.laws else (POWERS, SEQUENCES)
+    others = (POWERS, SEQUENCES, POSITIONS, COMPARISONS) if how.laws else (POWERS, SEQUENCES)
     facts = [*chosen, *(fact for own in others for fact in instantiate_laws(own, known, goal, lemmas))]
     if how.sizes:
         facts += cardinality_facts(known, goal, lemmas, [f.term for f in (*denials, *chosen)])

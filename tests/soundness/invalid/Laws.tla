@@ -80,4 +80,21 @@ THEOREM La45 == ASSUME Good(0) PROVE Good(CHOOSE i \in Nat : Good(i) /\ \A j \in
 \* ENABLED does not split over conjuncts with a common variable, and one disjunct may be disabled
 THEOREM La46 == ENABLED (limit' = 1) /\ ENABLED (limit' = 2) => ENABLED (limit' = 1 /\ limit' = 2) BY ENABLEDaxioms
 THEOREM La47 == ENABLED (limit' = 1 \/ (log = 0 /\ limit' = 2)) => ENABLED (log = 0 /\ limit' = 2) BY ENABLEDaxioms
+\* parts beyond the ends, and changes outside of the domain
+THEOREM La48 == ASSUME NEW q \in Seq(Node), NEW n \in Nat
+  PROVE Len(SelectSeq(SubSeq(q, 1, n), Good)) <= Len(SelectSeq(q, Good)) OBVIOUS
+THEOREM La49 == ASSUME NEW q \in Seq(Node) PROVE Len(SelectSeq(SubSeq(q, 0, Len(q)), Good)) <= Len(SelectSeq(q, Good)) OBVIOUS
+THEOREM La50 == ASSUME NEW q \in Seq(Node), NEW n \in 1..Len(q)
+  PROVE SelectSeq(SubSeq(q, 1, n), Good) = SelectSeq(SubSeq(q, 1, n - 1), Good) OBVIOUS
+THEOREM La51 == ASSUME NEW q \in Seq(Node), NEW n \in 1..Len(q)
+  PROVE SelectSeq(SubSeq(q, 1, n), Good) = SubSeq(SelectSeq(q, Good), 1, n) OBVIOUS
+THEOREM La52 == ASSUME NEW q \in Seq(Int), NEW n \in 1..Len(q) PROVE Above([q EXCEPT ![n] = 0], 0) = Above(q, 0) BY DEF Above
+THEOREM La53 == ASSUME NEW q \in Seq(Int) PROVE Above([q EXCEPT ![Len(q) + 1] = 1], 0) # <<>> BY DEF Above
+\* each test has its own ranks
+THEOREM La54 == ASSUME NEW q \in Seq(Int), NEW n \in 1..Len(q)
+  PROVE Len(Above(SubSeq(q, 1, n), 0)) = Len(Above(SubSeq(q, 1, n), 1)) BY DEF Above
+THEOREM La55 == ASSUME NEW q \in Seq(Int), limit \in Nat, limit' = limit + 1
+  PROVE Len(Above(q, limit)) <= Len(Above(q, limit')) BY DEF Above
+THEOREM La56 == ASSUME NEW q \in Seq(Int) PROVE Above(Above(q, 1), 3) = Above(q, 1) BY DEF Above
+THEOREM La57 == ASSUME NEW q PROVE Len(SelectSeq(q, Good)) = Count(q) BY DEF Count
 ====

@@ -16,6 +16,21 @@ THEOREM Expanded == ASSUME NEW q \in Seq(Int), NEW e, ~Good(e)
 THEOREM Typed == ASSUME NEW q \in Seq(Node) PROVE SelectSeq(q, Good) \in Seq(Node) OBVIOUS
 THEOREM Found == ASSUME NEW q \in Seq(Node), NEW i \in 1..Len(q), Good(q[i]) PROVE SelectSeq(q, Good) # <<>> OBVIOUS
 THEOREM All == ASSUME NEW q \in Seq(Nat) PROVE Above(q, -1) = q BY DEF Above
+THEOREM Prefix == ASSUME NEW q \in Seq(Node), NEW k \in 0..Len(q), NEW n \in k..Len(q)
+  PROVE Len(SelectSeq(SubSeq(q, 1, k), Good)) <= Len(SelectSeq(SubSeq(q, 1, n), Good)) OBVIOUS
+THEOREM Skipped == ASSUME NEW q \in Seq(Node), NEW n \in 1..Len(q), ~Good(q[n])
+  PROVE SelectSeq(SubSeq(q, 1, n), Good) = SelectSeq(SubSeq(q, 1, n - 1), Good) OBVIOUS
+THEOREM Removed == ASSUME NEW q \in Seq(Int), NEW n \in 1..Len(q), q[n] > 0
+  PROVE Len(Above(SubSeq(q, 1, n - 1) \o SubSeq(q, n + 1, Len(q)), 0)) = Len(Above(q, 0)) - 1 BY DEF Above
+THEOREM Overwritten == ASSUME NEW q \in Seq(Int), NEW n \in 1..Len(q), q[n] < 0
+  PROVE Above([q EXCEPT ![n] = 0], 0) = Above(q, 0) BY DEF Above
+THEOREM Pair == Above(<<3, 1>>, 2) = <<3>> BY DEF Above
+THEOREM Stricter == ASSUME NEW q \in Seq(Int), limit \in Nat, limit' = limit + 1
+  PROVE Len(Above(q, limit')) <= Len(Above(q, limit)) BY DEF Above
+THEOREM Twice == ASSUME NEW q \in Seq(Int) PROVE Above(Above(q, 1), 3) = Above(q, 3) BY DEF Above
+THEOREM EitherOrder == ASSUME NEW q \in Seq(Int)
+  PROVE SelectSeq(Above(q, 0), Good) = Above(SelectSeq(q, Good), 0) BY DEF Above
+THEOREM Counted == ASSUME NEW q \in Seq(Node) PROVE Len(SelectSeq(q, Good)) = Count(q) BY DEF Count
 THEOREM EachLog == ASSUME log \in [Node -> Seq(Int)], limit \in [Node -> Nat], NEW a \in Node,
                           \A n \in Node : Len(Above(log[n], limit[n])) <= 1,
                           log' = [log EXCEPT ![a] = Append(@, 0)], limit' = limit

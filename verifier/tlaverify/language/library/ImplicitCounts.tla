@@ -31,4 +31,9 @@ LEMMA CountOfConcatenation ==
   ASSUME NEW Test(_), NEW r, NEW s
   PROVE  LET n == Count(r \o s, Test)
          IN  IsSequence(r) /\ IsSequence(s) => n = Count(r, Test) + Count(s, Test)
+
+LEMMA CountOfSelection ==
+  ASSUME NEW Test(_), NEW s
+  PROVE  LET t == SelectSeq(s, Test)
+         IN  IsSequence(s) => Len(t) = Count(s, Test)
 =============================================================================
