@@ -26,6 +26,7 @@ SCRIPTS: Final = {
         "corpus": "check every module with proofs below a folder",
         "find_again": "delete each proof below a folder, and search for it again",
         "gate_drill": "delete guards and make harmless edits, and see what the gate says",
+        "deletions": "delete each conjunct of an invariant, and ask for a counterexample",
         "drill_missing": "delete citations at random, and see whether they are named again",
         "infer_mutants": "refute the research protocols without one of their guards",
         "ablate": "sum up what each tactic and stage has contributed to a trace",

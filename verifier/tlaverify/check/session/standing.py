@@ -40,6 +40,7 @@ class Standing:
         """The unproved theorems that these obligations of ``module`` depend on, with their states.
 
         A proved theorem that depends on an unproved one has the state of that dependency.
+        Raises KeyboardInterrupt.
         """
         cited = dict.fromkeys(c for o in obligations for c in o.rests_on if c.kind == "theorem")
         stated = {c: self._stated(module, c.place) for c in cited}
@@ -69,7 +70,10 @@ class Standing:
         own = replace(module, theorems=(SelectedTheorem(theorem, obligations, ()),), cited=(), whole=False)
         project = add_cited(Project((own,)))
         list_assumed([*project.cited, *project.modules], self._citations)
-        (run,) = run_project(project, self._options, self._pool).theorems
+        checked = run_project(project, self._options, self._pool)
+        if checked.interrupted:  # that says nothing about the theorem, and the caller must stop, too
+            raise KeyboardInterrupt
+        (run,) = checked.theorems
         if run.verdict == "conditional":
             states = [fact.state for fact in run.dependencies.open]
             return "refuted" if "refuted" in states else states[0]

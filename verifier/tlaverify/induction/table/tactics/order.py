@@ -56,6 +56,7 @@ ORDER: Final[tuple[Tactic | CellRefuter, ...]] = (
     Tactic(premises.assume_all_conjuncts, is_urgent=True),
     CellRefuter(refuters.decide_tiny, is_urgent=True),
     CellRefuter(refuters.decide_briefly, price=1, is_urgent=True),
+    Tactic(premises.cite_stating_theorem),
     CellRefuter(refuters.search_for_suspects, price=7),
     Tactic(citations.use_sorts, price=0.5),
     Tactic(rows.split_slow_row, price=0.5),

@@ -23,12 +23,16 @@ LONG_SEARCH: Final = replace(FROM_MODELS, factor=0.95)
 
 
 def reuse_proof(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
-    """What somebody knows already: a search that suggests the cell, the last round, or a user's theorem."""
+    """What somebody knows already: a search that suggests the cell, or the last round."""
     if table.knows_premises:
         yield table.complete_suggestion(key)
     plan = table.earlier.get(key)
     if plan and set(plan.premises) <= table.graph.rows.keys():
         yield replace(plan, quorums=plan.quorums and table.has_quorums)
+
+
+def cite_stating_theorem(table: OpenTable, key: CellKey) -> Iterator[CellPlan]:
+    """Such a theorem must be proved first.  If the cell is false, that fails only after a long time."""
     if table.theorems is not None:
         yield from table.theorems.list_direct_plans(key)
 
