@@ -8,7 +8,8 @@ from tempfile import TemporaryDirectory
 import pytest
 from named_problems import read_goal
 
-from tlaverify.explain.render.picture import Message, Picture, picture_of
+from tlaverify.explain.render.picture import picture_of
+from tlaverify.kernel.picture import Message, Picture
 from tlaverify.language.semantics.load import load_module
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.systems.read import read_system

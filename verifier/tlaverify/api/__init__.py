@@ -18,7 +18,7 @@ lazy from tlaverify.api.job import Job, ModuleText
 lazy from tlaverify.api.proving import FoundProof, ProveResult, prove
 lazy from tlaverify.api.repairing import repair
 lazy from tlaverify.api.trying import TriedProof, TryResult, try_proofs
-lazy from tlaverify.search.repair.run import ModuleRepair
+lazy from tlaverify.search.repair.records import ModuleRepair
 lazy from tlaverify.solvers.schedule.cancel import Cancellation
 lazy from tlaverify.solvers.schedule.options import Options
 

@@ -16,9 +16,12 @@ from tlaverify.api.induction import inductive
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.check.ledger.causes import Causes, find_causes
 from tlaverify.check.ledger.coverage import CheckOutcome
+from tlaverify.check.ledger.pieces import first_line
 from tlaverify.check.ledger.record import find_ledger, name_theorems
-from tlaverify.check.ledger.violations import first_line, is_refutation, mark_change, violation_diagnostic
+from tlaverify.check.ledger.violations import is_refutation, mark_change, violation_diagnostic
 from tlaverify.check.proofs.digests import find_generated
+from tlaverify.check.proofs.recipe import is_from_table, recipe_of
+from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.modules.snapshot import Snapshot
 from tlaverify.check.session.outcome.results import Run, covers
 from tlaverify.explain.layout import enumerated
@@ -46,8 +49,9 @@ from tlaverify.models.systems.read import Claim, implication, read_claim, read_s
 from tlaverify.models.systems.read import claims as read_claims
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.towards import search_towards
-from tlaverify.report.inductive.words import cell_details, cell_headline, command
+from tlaverify.report.inductive.words import cell_details, cell_headline
 from tlaverify.search.repair.statements import collect_names, index_units, reach_names
+from tlaverify.search.repair.table import read_question
 
 _TABLE_SECONDS: Final = 15.0
 """Nominal seconds.  The proof has failed already, and the user waits only for the reason."""
@@ -70,13 +74,27 @@ class DoubtfulTrace(Struct, frozen=True):
 class NotPreserved(Struct, frozen=True):
     """A cell has a counterexample to induction.  No trace was found in so many ``states`` near it.
 
+    module   has the proof.
     is_step  whether its row stands for a claim about each step, as in a refinement.
     """
 
     table: InductionTable
     cell: Cell
+    module: ModuleInfo
     states: int = 0
     is_step: bool = False
+
+    @property
+    def command(self) -> str:
+        """The command that takes a new lemma: for a table's proof, the one that has written it."""
+        path, text = Path(shown_path(self.module.path)), self.module.source.text
+        if self.is_step:
+            return ""
+        if is_from_table(text):
+            return read_question(path, recipe_of(text)).spell_command(
+                "inductive", "--write", shown_path(path)
+            )
+        return replace(self.table.question, file=path).spell_command("inductive")
 
 
 class Stale(Struct, frozen=True):
@@ -139,11 +157,26 @@ def diagnose_regression(
     old = find_ledger(ledgers, module.name, snapshot.path)
     if old is None or not (causes := find_causes(old, program)).has_any:
         return None
+    found = diagnose_theorems(snapshot, unproved, causes, job, proved, seconds=seconds)
+    return None if found is None else (found, causes)
+
+
+def diagnose_theorems(
+    snapshot: Snapshot,
+    unproved: Container[str],
+    causes: Causes,
+    job: Job,
+    proved: Container[str] = (),
+    *,
+    seconds: float = _TABLE_SECONDS,
+) -> Diagnosis | None:
+    """Like ``diagnose``, for the theorems of a readable module that have the ids ``unproved``."""
+    assert snapshot.program is not None
+    module = snapshot.program.main
     theorems = [theorem for theorem in module.theorems if f"{module.name}!{theorem.id}" in unproved]
     obligations = [o for t in snapshot.theorems.values() if t.id in unproved for o in t.obligations]
     job = replace(job, roots=snapshot.roots)
-    found = diagnose(module, theorems, obligations, causes, job, proved=proved, seconds=seconds)
-    return None if found is None else (found, causes)
+    return diagnose(module, theorems, obligations, causes, job, proved=proved, seconds=seconds)
 
 
 def list_proved(run: Run) -> set[str]:
@@ -420,7 +453,7 @@ class _Asker(Struct, frozen=True):
                 return Unexplained(place)
             if cell := next(table.select_cells(CellStatus.COUNTEREXAMPLE), None):
                 if step:
-                    return NotPreserved(table, cell, is_step=True)
+                    return NotPreserved(table, cell, self.system.module, is_step=True)
                 return _search_trace(self.system, claims, table, cell)
             cells = table.cells
             if step:
@@ -532,7 +565,7 @@ def _search_trace(
                 Finding(Status.VIOLATED, Coverage(), violation),
             )
             return PropertyFalse(outcome, false.theorem) if is_refutation(outcome) else DoubtfulTrace(outcome)
-    return NotPreserved(table, cell, count)
+    return NotPreserved(table, cell, system.module, count)
 
 
 def report_diagnosis(diagnosis: Diagnosis, causes: Causes, explored: int = 0) -> Diagnostic:
@@ -573,7 +606,7 @@ def _report_counterexample(diagnosis: NotPreserved, causes: Causes, explored: in
     place = place or Annotation(first_line(action.place if action else system.place))
     verb = "implies" if cell.column.kind == "init" else "preserves"
     claim, lines = f"{verb} {cell.conjunct}", [cell_headline(cell), *filter(None, cell_details(cell, _WIDTH))]
-    hints = [f"{command(table)} shows the whole table; if the change is right, add a lemma there"]
+    hints = [f"{diagnosis.command} shows the whole table; if the change is right, add a lemma there"]
     if diagnosis.is_step:
         claim, hints = f"satisfies {table.candidate.title}", []
         lines[0] = lines[0].removesuffix(cell.conjunct) + table.candidate.title

@@ -5,15 +5,26 @@ from functools import partial
 from pathlib import Path
 
 from tlaverify.api.job import Job, Module, ModuleText
+from tlaverify.check.ledger.causes import Causes, find_causes
 from tlaverify.check.ledger.files import definition_digests
+from tlaverify.check.ledger.record import find_ledger, name_theorems
 from tlaverify.check.session.modules.snapshot import Snapshot
+from tlaverify.induction.table.table import CellStatus, InductionTable
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
 from tlaverify.language.syntax.source import read_source, source_of
 from tlaverify.models.modelcheck.exploration import MAX_STATES
-from tlaverify.search.repair.run import FalseProperty, ModuleRepair, Repairer, RepairOptions
+from tlaverify.search.repair.records import FalseProperty, ModuleRepair, RefutedStep, RepairOptions
+from tlaverify.search.repair.run import Repairer
 from tlaverify.solvers.schedule.options import REFUTER
-lazy from tlaverify.api.diagnosis import DoubtfulTrace, NotPreserved, PropertyFalse, diagnose_regression
+lazy from tlaverify.api.diagnosis import (
+    Diagnosis,
+    DoubtfulTrace,
+    NotPreserved,
+    PropertyFalse,
+    diagnose_theorems,
+    report_diagnosis,
+)
 
 
 def repair(
@@ -51,24 +62,52 @@ def repair(
         max_states=max_states,
         skipped=tuple(skip_models),
     )
+    refuted: list[RefutedStep] = []
     with job.open_prover(replace(job.options, refuter=REFUTER)) as prover:
+        repairer = Repairer(
+            workspace,
+            prover,
+            options,
+            status=job.report,
+            texts=texts,
+            refute_step=partial(refute_step, ledgers, job),
+            on_refuted=refuted.append,
+        )
         try:
-            refutes = partial(has_counterexample, ledgers, job)
-            repairer = Repairer(
-                workspace, prover, options, status=job.report, texts=texts, has_counterexample=refutes
-            )
             return repairer.repair(path, source.text, job.roots)
         except KeyboardInterrupt:
             if not job.token.cancelled:
                 raise
-    return ModuleRepair(path, source.text, source.text, notes=("the repair was cancelled",), interrupted=True)
+    cancelled = ModuleRepair(path, source.text, source.text, interrupted=True)
+    return replace(cancelled, notes=("the repair was cancelled",), refuted=next(iter(refuted), None))
 
 
-def has_counterexample(ledgers: Path | None, job: Job, snapshot: Snapshot, unproved: Set[str]) -> bool:
-    """Whether the table refutes a cell of these theorems.  Raises FalseProperty if that leads to a trace."""
+def refute_step(
+    ledgers: Path | None, job: Job, snapshot: Snapshot, unproved: Set[str], table: InductionTable | None
+) -> RefutedStep | None:
+    """A counterexample to a cell of the theorems.  Raises FalseProperty if that leads to a trace.
+
+    table  has one already, which is reported without a search for a trace.
+    """
     assert snapshot.program is not None
-    job = replace(job, texts=[*job.texts, ModuleText(snapshot.path, snapshot.program.main.source.text)])
-    found = diagnose_regression(snapshot, unproved, ledgers, job) if ledgers else None
-    if found and isinstance(found[0], PropertyFalse):
-        raise FalseProperty([found[0].outcome])
-    return found is not None and isinstance(found[0], NotPreserved | DoubtfulTrace)
+    module = snapshot.program.main
+    old = ledgers and find_ledger(ledgers, module.name, snapshot.path)
+    # A counterexample refutes a step whether or not a ledger says that it was once proved.
+    causes = (
+        find_causes(old, snapshot.program)
+        if old
+        else Causes(theorems=frozenset(name_theorems(module).values()))
+    )
+    if table is not None:
+        found: Diagnosis | None = NotPreserved(
+            table, next(table.select_cells(CellStatus.COUNTEREXAMPLE)), module
+        )
+    else:
+        job = replace(job, texts=[*job.texts, ModuleText(snapshot.path, module.source.text)])
+        found = diagnose_theorems(snapshot, unproved, causes, job)
+    if isinstance(found, PropertyFalse):
+        raise FalseProperty([found.outcome])
+    if not isinstance(found, NotPreserved | DoubtfulTrace):
+        return None
+    command = found.command if isinstance(found, NotPreserved) else ""
+    return RefutedStep(replace(report_diagnosis(found, causes), hints=()), command)

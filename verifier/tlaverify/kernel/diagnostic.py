@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal
 
+from tlaverify.kernel.picture import Picture
 from tlaverify.kernel.sequent import Place
 
 Severity = Literal["error", "warning", "note"]
@@ -15,6 +16,14 @@ class Annotation:
 
     place: Place
     label: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Illustration:
+    """The whole behaviour of which ``note`` is a summary.  A report with enough room shows it instead."""
+
+    note: str
+    picture: Picture
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +39,7 @@ class Diagnostic:
     severity: Severity = "error"
     notes: tuple[str, ...] = ()
     hints: tuple[str, ...] = ()
+    illustration: Illustration | None = None
 
 
 class DiagnosticError(Exception):

@@ -4,8 +4,8 @@ from tlaverify.check.session.outcome.results import ModuleRun, Run
 from tlaverify.check.session.outcome.transcribe import transcribe
 from tlaverify.check.session.outcome.transcript import Circumstances, Sequents, Transcript
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.picture import Picture
 from tlaverify.report.failures import failures, qualified_passes
-lazy from tlaverify.explain.render.picture import Picture
 lazy from tlaverify.models.traces.trace import Trace
 lazy from tlaverify.report.document import to_json
 lazy from tlaverify.report.github import workflow_commands

@@ -518,3 +518,55 @@ def test_an_unnamed_theorem_keeps_its_entry_if_an_operator_is_renamed(cited: str
     Path("M.tla").write_text(text.format("Positive", cited), encoding="utf-8")
     assert run(["ledger", "check", "--jobs", "1"]) == code
     assert run(["ledger", "update", "--jobs", "1"]) == code
+
+
+LONG_FILL = """Fill ==
+        /\\ clock >= 0
+        /\\ level < Size
+\t/\\ level' = level + 1 \\* a tab, and a comment
+        /\\ UNCHANGED clock"""
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "marked", "label"),
+    [
+        ("level + 1", "level + 9", "/\\ level' = level + 9", "this has changed"),
+        ("/\\ level < Size", "", "/\\ level' = level + 1", "something before this was removed"),
+        (
+            "0\n        /\\ level < Size",
+            "\n (* a, b, c *) 0\n        /\\ level # -1",
+            "/\\ level # -1",
+            "changed",
+        ),
+    ],
+)
+def test_the_gate_marks_the_changed_line(
+    capsys: Capture, old: str, new: str, marked: str, label: str
+) -> None:
+    fill = next(line for line in TANK.split("\n") if line.startswith("Fill"))
+    Path("Tank.tla").write_text(TANK.replace(fill, LONG_FILL), encoding="utf-8")
+    record_and_edit("Tank.tla", old, new, capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.1"]) == 10
+    lines = capsys.readouterr().out.split("\n")
+    (number,) = (n for n, line in enumerate(lines) if line.endswith(label))
+    assert marked in lines[number - 1] and lines[number].count("^") == len(marked)
+
+
+def test_the_page_of_a_failure_has_the_whole_trace_and_no_bar(capsys: Capture) -> None:
+    name = "a_variable_with_a_long_name_" * 4
+    Path("Tank.tla").write_text(TANK.replace("clock", name), encoding="utf-8")
+    record_and_edit("Tank.tla", "Fill == level < Size /\\", "Fill ==", capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.1", "--report", "page.html"]) == 10
+    assert " ...\n" in capsys.readouterr().out
+    page = Path("page.html").read_text(encoding="utf-8")
+    assert f"{name} = 0\n" in page and " ...\n" not in page
+    assert 'class="behaviour"' in page and 'class="meter"' not in page
+
+
+def test_no_hint_has_an_absolute_path(capsys: Capture) -> None:
+    Path("Tank.tla").write_text(TANK, encoding="utf-8")
+    Path("tlaverify.toml").write_text('paths = ["."]\n', encoding="utf-8")
+    record_and_edit("Tank.tla", *LATE_BUG, capsys)
+    assert run(["ledger", "check", "--jobs", "1", "--budget", "0.1"]) == 13
+    printed = capsys.readouterr().out
+    assert "verify inductive Tank.tla " in printed and str(Path.cwd()) not in printed

@@ -9,11 +9,12 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.module_files import diff_lines
 from tlaverify.check.session.outcome.transcribe import checked
 from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.escapes import join_words, quote_path
 from tlaverify.language.semantics.printing import show
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion
 from tlaverify.report.json_report import OpenStepJson, describe_open_step
-from tlaverify.search.repair.run import ModuleRepair
+from tlaverify.search.repair.records import ModuleRepair
 
 
 class ViolationAfterRepair(Struct, frozen=True):
@@ -57,7 +58,7 @@ def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRep
         schema="repair",
         exit=code,
         body=RepairsJson([_describe_repair(r, r.path in saved) for r in results]),
-        diagnostics=tuple(d for r in results for d in r.errors),
+        diagnostics=tuple(d for r in results for d in _list_diagnostics(r)),
         next=tuple(step for r in results for step in _next(r, r.path in saved)),
         not_checked=tuple(left),
     )
@@ -77,13 +78,27 @@ def repair_exit(result: ModuleRepair) -> Exit:
     return Exit.PROVED if done else Exit.INCOMPLETE
 
 
+def _list_diagnostics(result: ModuleRepair) -> tuple[Diagnostic, ...]:
+    return (result.refuted.diagnostic, *result.errors) if result.refuted else result.errors
+
+
+def hand_over(result: ModuleRepair) -> Suggestion | None:
+    """The next step if the invariant lacks a lemma that the repair has not found."""
+    if result.refuted is None or not result.refuted.command:
+        return None
+    advice = "if the change is right, exclude the counterexample's first state with --lemma FORMULA"
+    return Suggestion(advice, result.refuted.command)
+
+
 def _next(result: ModuleRepair, written: bool) -> Iterator[Suggestion]:
     for violation in result.violations:
         yield Suggestion(f"{violation.check.name} is false: the specification needs a fix, not the proof")
     if result.after != result.before and not written:
         command = f"verify repair {quote_path(shown_path(result.path))} --write"
         yield Suggestion(f"{command} makes these changes", command)
-    for step in _open(result):
+    if lemma := hand_over(result):
+        yield lemma
+    for step in () if lemma else _open(result):
         command = join_words(["verify", "explain", step])
         yield Suggestion(f"{command} shows why the step stays open", command)
 

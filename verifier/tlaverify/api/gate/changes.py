@@ -154,7 +154,7 @@ def explain_regressions(work: GateRun, found: Sequence[Change]) -> Explanations:
     files: set[str] = set()
     for now, outcomes in work.models.with_verdict("violated"):
         old = work.models.listed.get(named_path(now.model.file))
-        causes = list_causes(old[1] if old else None, now.ledger, now.places)
+        causes = list_causes(old[1] if old else None, now)
         held = set() if old is None else {c.check for c in old[1].checks if c.verdict != "violated"}
         hints = (show_behaviour(now.name), SKIP) if old is None else (show_behaviour(now.name),)
         shown += (violation_diagnostic(o, causes, hints, o.check.name in held) for o in outcomes)
@@ -169,7 +169,7 @@ def explain_regressions(work: GateRun, found: Sequence[Change]) -> Explanations:
     for path, own in work.new_ledgers if doubtful else ():
         theorems = [t for t in doubtful if Path(t.module.path).resolve() == path]
         if theorems and own.ledger.module not in false:
-            causes = list_causes(work.old_ledgers.get(path), own.ledger, own.places)
+            causes = list_causes(work.old_ledgers.get(path), own)
             _explain_module(work, theorems, causes, explanations)
     _refute_open_theorems(work, {theorem.id for theorem in doubtful}, explanations)
     return explanations

@@ -5,9 +5,11 @@ from collections.abc import Mapping
 from msgspec import Struct, field
 
 from tlaverify.check.ledger.compare import changed_definitions
-from tlaverify.check.ledger.model import Ledger, ModelLedger
-from tlaverify.check.ledger.models import model_assumptions
+from tlaverify.check.ledger.model import Ledger, ModelLedger, Recorded
+from tlaverify.check.ledger.models import RecordedModel, model_assumptions
+from tlaverify.check.ledger.pieces import mark_changes
 from tlaverify.check.ledger.record import record_specification
+from tlaverify.kernel.diagnostic import Annotation
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.semantics.program import Program
 
@@ -19,7 +21,7 @@ class Causes(Struct, frozen=True):
     theorems  the names of the theorems that it lists as proved.
     """
 
-    definitions: Mapping[str, Place] = field(default_factory=dict)
+    definitions: Mapping[str, Annotation] = field(default_factory=dict)
     assumptions: Mapping[str, Place | None] = field(default_factory=dict)
     proved: frozenset[str] = frozenset()
     theorems: frozenset[str] = frozenset()
@@ -34,13 +36,12 @@ class Causes(Struct, frozen=True):
         ]
 
 
-def list_causes(
-    old: Ledger | ModelLedger | None, new: Ledger | ModelLedger, places: Mapping[str, Place]
-) -> Causes:
-    """``places`` has those of the new ledger's entries."""
+def list_causes(old: Ledger | ModelLedger | None, present: Recorded | RecordedModel) -> Causes:
     if old is None:
         return Causes()
-    definitions = {n.partition("!")[2]: places[n] for n in changed_definitions(old, new) if n in places}
+    new, places = present.ledger, present.places
+    marks = mark_changes(changed_definitions(old, new), old.definitions, places, present.pieces)
+    definitions = {name.partition("!")[2]: mark for name, mark in marks.items()}
     before, now = _list_assumptions(old), _list_assumptions(new)
     changed = (name for name in before | now if before.get(name) != now.get(name))
     assumptions = {name: places.get(name) for name in changed}
@@ -53,8 +54,7 @@ def list_causes(
 
 def find_causes(old: Ledger, program: Program) -> Causes:
     """Like ``list_causes``, for a module that has not been recorded."""
-    now = record_specification(program.main, program)
-    return list_causes(old, now.ledger, now.places)
+    return list_causes(old, record_specification(program.main, program))
 
 
 def _list_assumptions(ledger: Ledger | ModelLedger) -> dict[str, str]:

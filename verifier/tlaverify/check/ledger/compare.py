@@ -6,6 +6,8 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.ledger.model import PHRASES, Ledger, ModelLedger, ObligationLine, Recorded
+from tlaverify.check.ledger.pieces import mark_changes
+from tlaverify.kernel.diagnostic import Annotation
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
@@ -20,7 +22,7 @@ class Change(Struct, frozen=True):
     code    the diagnostic's code if ``verify ledger check`` fails because of it; empty if it is only
             reported.
     name    the theorem, step, assumption or module concerned.
-    cause   the place of a changed definition that the theorem's statement uses.
+    cause   the mark in a changed definition that the theorem's statement uses.
     """
 
     code: str
@@ -28,7 +30,7 @@ class Change(Struct, frozen=True):
     message: str
     notes: tuple[str, ...] = ()
     place: Place | None = None
-    cause: Place | None = None
+    cause: Annotation | None = None
     hints: tuple[str, ...] = ()
 
     @property
@@ -303,7 +305,8 @@ class _Comparison:
 
     def _bad(self, code: str, name: str, message: str, notes: tuple[str, ...] = ()) -> Change:
         changed = [n for n in self._changed if n in self._find_used_definitions(name)]
-        cause = next((self.now.places[n] for n in changed if n in self.now.places), None)
+        marks = mark_changes(changed, self.old.definitions, self.now.places, self.now.pieces)
+        cause = next(iter(marks.values()), None)
         hints = (ACCEPT,) if code == "ledger-statement" else ()
         return Change(code, name, message, notes, place=self.now.places.get(name), cause=cause, hints=hints)
 

@@ -28,10 +28,21 @@ class AssumptionRecord(Struct, frozen=True):
 
 
 class DefinitionRecord(Struct, frozen=True):
-    """A definition of the module, or of one that it extends, with the digest of its text."""
+    """A definition of the module, or of one that it extends, with the digest of its text.
+
+    pieces  the digests of ``pieces.py``.  Empty, and not in the file, if the text is not known.
+    """
 
     definition: str
     statement: str
+    pieces: str = ""
+
+
+class Piece(Struct, frozen=True):
+    """A piece of a definition's text.  ``place`` has only its first line."""
+
+    digest: str
+    place: Place
 
 
 class TheoremLine(Struct, frozen=True):
@@ -155,6 +166,7 @@ class Recorded(Struct, frozen=True):
     reasons  why an obligation is not proved, with the counterexample if it is refuted.
     reaches  the definitions that a theorem's statement uses.
     chains   for a theorem and one of its ``rests_on``, the theorems through which it depends on that.
+    pieces   those of each definition.
     """
 
     ledger: Ledger
@@ -162,3 +174,4 @@ class Recorded(Struct, frozen=True):
     reasons: Mapping[str, str] = field(default_factory=dict)
     reaches: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     chains: Mapping[tuple[str, str], tuple[str, ...]] = field(default_factory=dict)
+    pieces: Mapping[str, tuple[Piece, ...]] = field(default_factory=dict)

@@ -8,7 +8,8 @@ from msgspec import Struct
 
 from tlaverify.check.ledger.compare import ACCEPT, MAX_NAMED, Change, changed_definitions
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
-from tlaverify.check.ledger.model import CheckLine, ModelLedger, SettingLine
+from tlaverify.check.ledger.model import CheckLine, ModelLedger, Piece, SettingLine
+from tlaverify.check.ledger.pieces import mark_changes
 from tlaverify.check.ledger.record import natural, record_specification, relative_path
 from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.sequent import Place
@@ -37,6 +38,7 @@ class RecordedModel(Struct, frozen=True):
     ledger: ModelLedger
     outcomes: tuple[CheckOutcome, ...]
     places: Mapping[str, Place]
+    pieces: Mapping[str, Sequence[Piece]]
 
     @property
     def name(self) -> str:
@@ -73,7 +75,7 @@ def record_model(model: ConfiguredModel, outcomes: Sequence[CheckOutcome], folde
         stated.ledger.definitions,
         tuple(sorted(checks.values(), key=lambda c: natural(c.check))),
     )
-    return RecordedModel(model, ledger, tuple(outcomes), stated.places)
+    return RecordedModel(model, ledger, tuple(outcomes), stated.places, stated.pieces)
 
 
 def model_assumptions(ledger: ModelLedger) -> list[tuple[str, str]]:
@@ -161,7 +163,7 @@ def compare_models(old: ModelLedger | None, now: RecordedModel) -> Iterator[Chan
     if found:
         lines = found if len(found) <= 2 * MAX_NAMED else [*found[: 2 * MAX_NAMED], "and more"]
         notes = (*lines, *([f"changed definitions: {', '.join(changed[:MAX_NAMED])}"] if changed else ()))
-        cause = next((now.places[n] for n in changed if n in now.places), None)
+        cause = next(iter(mark_changes(changed, old.definitions, now.places, now.pieces).values()), None)
         message = f"the model {name} differs from its entry in the ledger"
         yield Change(
             "ledger-model", name, message, notes, None if cause else place, cause=cause, hints=(ACCEPT,)

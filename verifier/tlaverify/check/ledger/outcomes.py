@@ -10,7 +10,7 @@ from typing import Final
 
 from tlaverify.check.ledger.compare import ACCEPT, MAX_NAMED, Change, name_some
 from tlaverify.check.ledger.coverage import CheckOutcome
-from tlaverify.check.ledger.violations import first_line
+from tlaverify.check.ledger.pieces import first_line
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.structs import replace
 from tlaverify.models.modelcheck.results import CheckKind, Status
@@ -29,7 +29,7 @@ def diagnostic_of(change: Change) -> Diagnostic:
     """The diagnostic for a change that makes the check fail."""
     places = [Annotation(first_line(change.place))] if change.place is not None else []
     if change.cause is not None:  # it comes first, because a pull request shows the annotation at this place
-        places.insert(0, Annotation(first_line(change.cause), "this has changed"))
+        places.insert(0, change.cause)
     return Diagnostic(change.code, change.message, tuple(places), notes=change.notes, hints=change.hints)
 
 

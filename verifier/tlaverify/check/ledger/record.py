@@ -14,9 +14,11 @@ from tlaverify.check.ledger.model import (
     DefinitionRecord,
     Ledger,
     ObligationLine,
+    Piece,
     Recorded,
     TheoremLine,
 )
+from tlaverify.check.ledger.pieces import cut_definition, join_digests
 from tlaverify.check.proofs.digests import find_generated
 from tlaverify.check.session.outcome.results import ModuleRun, rank, reason
 from tlaverify.check.session.outcome.transcribe import checked
@@ -33,6 +35,7 @@ from tlaverify.language.semantics.meaning import (
     statement_digest,
 )
 from tlaverify.language.semantics.program import AssumedUnit, DefinedUnit, ModuleInfo, Program
+from tlaverify.language.syntax.blank import blank
 from tlaverify.solvers.schedule.result import Confirmation, Result
 
 RECORDED_KINDS: Final = ("assume", "axiom", "trusted-library", "omitted", "unproved", "unchecked", "link")
@@ -100,7 +103,7 @@ def record(
         theorems=tuple(sorted(theorems, key=lambda t: natural(t.theorem))),
         obligations=tuple(sorted(lines, key=lambda o: natural(o.step))),
     )
-    return Recorded(ledger, {**places, **stated.places}, reasons, reaches, chains)
+    return Recorded(ledger, {**places, **stated.places}, reasons, reaches, chains, pieces=stated.pieces)
 
 
 def record_specification(info: ModuleInfo, program: Program, path: str = "") -> Recorded:
@@ -108,13 +111,24 @@ def record_specification(info: ModuleInfo, program: Program, path: str = "") -> 
     assumptions, definitions = _record_assumptions(info, program), _record_definitions(info, program)
     places = {stated.assumption: place for stated, place in assumptions.items()}
     places.update((name, place) for name, (_, place) in definitions.items())
+    pieces = _cut_definitions({name: place for name, (_, place) in definitions.items()}, program)
+    listed = (replace(d, pieces=join_digests(pieces.get(d.definition, ()))) for d, _ in definitions.values())
     ledger = Ledger(
         info.name,
         path,
         tuple(sorted(assumptions, key=lambda a: natural(a.assumption))),
-        tuple(sorted((d for d, _ in definitions.values()), key=lambda d: natural(d.definition))),
+        tuple(sorted(listed, key=lambda d: natural(d.definition))),
     )
-    return Recorded(ledger, places)
+    return Recorded(ledger, places, pieces=pieces)
+
+
+def _cut_definitions(places: Mapping[str, Place], program: Program) -> dict[str, tuple[Piece, ...]]:
+    paths = {place.path for place in places.values()}
+    sources = (m.source for m in program.modules.values() if m.source.path in paths)
+    # The source of a module that follows another in its file begins with empty lines.
+    texts = [blank(source, []) for source in dict.fromkeys(sources)]
+    found = ((n, cut_definition(t, p)) for n, p in places.items() for t in texts if t.source.path == p.path)
+    return {name: pieces for name, pieces in found if pieces}
 
 
 def _roles(info: ModuleInfo) -> dict[str, str]:

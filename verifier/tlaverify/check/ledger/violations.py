@@ -8,6 +8,7 @@ from typing import Final
 
 from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
+from tlaverify.check.ledger.pieces import first_line, mark_head
 from tlaverify.check.proofs.digests import find_generated
 from tlaverify.check.proofs.recipe import is_from_table
 from tlaverify.check.session.modules.workspace import Workspace
@@ -15,10 +16,9 @@ from tlaverify.check.session.selection.folders import is_inside
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.text import action_text, changes
 from tlaverify.explain.render.trace_text import ValueNames, fields_of, loop_phrase
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, Illustration
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.kernel.words import plural
@@ -37,6 +37,7 @@ from tlaverify.models.systems.read import claims, implication, read_claim, read_
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
+lazy from tlaverify.explain.render.picture import picture_of
 
 FIRST_STATES: Final = 2_000
 """A repair explores so many before the whole portfolio runs on the steps that the first passes leave.
@@ -194,16 +195,17 @@ def violation_diagnostic(
     what = f"the property {check.name} is {now}false" if check.formula else f"there is {now}{trace.fault}"
     if check.formula is None and check.kind is not CheckKind.DEADLOCK:
         what = trace.fault or f"the check `{check.name}` {now}fails"
+    whole = Illustration("\n".join(_trace_lines(trace)), picture_of(trace))
     notes = [
         *causes.describe_assumptions()[:1],
-        "\n".join(_trace_lines(trace)),
+        whole.note,
         *filter(None, [violation.cause, finding.hiding, outcome.obstacle]),
     ]
     annotation = Annotation(violation.place) if violation.place else _culprit(trace, causes)
     if not finding.coverage.model and trace.instance.constants:
         hints = (*hints, "if these constants are not intended, exclude them with an ASSUME")
     message = f"{what}, {when} of {finding.coverage.model or 'a small instance'}"
-    return Diagnostic("violated", message, (annotation,), notes=tuple(notes), hints=hints)
+    return Diagnostic("violated", message, (annotation,), notes=tuple(notes), hints=hints, illustration=whole)
 
 
 def _culprit(trace: Trace, causes: Causes) -> Annotation:
@@ -219,15 +221,8 @@ def _culprit(trace: Trace, causes: Causes) -> Annotation:
 def mark_change(system: TransitionSystem, terms: Iterable[Term], causes: Causes) -> Annotation | None:
     """The first changed definition that the terms use, or else a changed ASSUME."""
     used = (symbol.name for term in terms for symbol in symbols_in(term, system.definitions))
-    places = *map(causes.definitions.get, used), *causes.assumptions.values()
-    return next((Annotation(first_line(place), "this has changed") for place in places if place), None)
-
-
-def first_line(place: Place) -> Place:
-    """The beginning of a place that spans several lines."""
-    if place.line == place.end_line:
-        return place
-    return Place(place.path, place.line, place.column, place.line, place.column + 1)
+    assumed = map(mark_head, filter(None, causes.assumptions.values()))
+    return next(filter(None, (*map(causes.definitions.get, used), *assumed)), None)
 
 
 def _trace_lines(trace: Trace) -> Iterator[str]:

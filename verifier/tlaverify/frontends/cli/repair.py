@@ -7,9 +7,9 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
-from tlaverify.api.documents.repair import repair_document, repair_exit
+from tlaverify.api.documents.repair import hand_over, repair_document, repair_exit
 from tlaverify.api.job import Job
-from tlaverify.api.repairing import has_counterexample
+from tlaverify.api.repairing import refute_step
 from tlaverify.api.settings import Settings
 from tlaverify.check.ledger.causes import Causes
 from tlaverify.check.ledger.files import definition_digests
@@ -37,7 +37,8 @@ from tlaverify.models.modelcheck.decision import contradiction
 from tlaverify.report.diagnostics import source_lines
 from tlaverify.report.failures import failure
 from tlaverify.search.repair.protected import list_dependents, read_code
-from tlaverify.search.repair.run import ModuleRepair, Repairer, RepairOptions
+from tlaverify.search.repair.records import ModuleRepair, RefutedStep, RepairOptions
+from tlaverify.search.repair.run import Repairer
 
 _MAX_SHOWN: Final = 3
 """The number of open steps, and of errors, that are shown in full for one module."""
@@ -82,15 +83,31 @@ def verify_repair(selectors: Sequence[str], flags: RepairFlags) -> int:
     proving = replace(settings.make_options(), fail_fast=False)
     caches = settings.open_caches(proving, console.diagnostics)
     results: list[tuple[ModuleRepair, bytes]] = []
+    refuted: dict[int, RefutedStep] = {}
+
+    def show_counterexample(found: RefutedStep) -> None:
+        refuted[len(results)] = found
+        console.status()
+        console.lines([*console.rendered([found.diagnostic]), "searching for lemmas that exclude this step"])
+
     with Prover(proving, None if caches is None else caches.outcomes) as prover:
         job = Job(proving, on_progress=console.status)
-        refutes = partial(has_counterexample, settings.ledger_folder, job)
-        repairer = Repairer(Workspace(), prover, options, caches, console.status, has_counterexample=refutes)
+        repairer = Repairer(
+            Workspace(),
+            prover,
+            options,
+            caches,
+            console.status,
+            refute_step=partial(refute_step, settings.ledger_folder, job),
+            on_refuted=show_counterexample,
+        )
         try:
             for file in files:
                 results.append(_repair_file(repairer, file))
         except KeyboardInterrupt:
-            results += ((ModuleRepair(f.path, "", "", interrupted=True), b"") for f in files[len(results) :])
+            for number in range(len(results), len(files)):
+                left = ModuleRepair(files[number].path, "", "", interrupted=True, refuted=refuted.get(number))
+                results.append((left, b""))
         finally:
             console.status()
     if caches is not None:
@@ -102,7 +119,7 @@ def verify_repair(selectors: Sequence[str], flags: RepairFlags) -> int:
     try:
         for file, (result, before) in zip(files, results, strict=True):
             _print(result, console, write, shown)
-            if result.run and not result.violations and not console.machine:
+            if result.run and not (result.violations or result.refuted or console.machine):
                 console.lines(console.rendered([*list_diagnoses(result.run, file.roots, settings, console)]))
             if write and result.after != result.before:
                 replace_file(result.path, before, edited(before, result.after))
@@ -165,7 +182,8 @@ def _print(result: ModuleRepair, console: Console, write: bool, shown: set[str])
         console.lines([f"{shown_path(result.path)}:", *(f"  {c}" for c in dict.fromkeys(result.changes))])
     if not write and result.after != result.before:
         console.lines(["", *diff_lines(result.path, result.before, result.after), ""])
-    for found in (list({d.message: d for d in reversed(result.errors)}.values()), _open_steps(result)):
+    open_steps = [] if result.refuted else _open_steps(result)  # the counterexample explains them
+    for found in (list({d.message: d for d in reversed(result.errors)}.values()), open_steps):
         console.lines(console.rendered(found[:_MAX_SHOWN], source=lines if result.run else source_lines))
         if rest := found[_MAX_SHOWN:]:
             console.text(f"and {len(rest)} more, at lines {', '.join(_line(d.annotations) for d in rest)}")
@@ -195,6 +213,8 @@ def _summary(results: Sequence[ModuleRepair], write: bool, settings: Settings) -
             yield f"{name}: {mended}; not proved: {', '.join(left) or 'the parts with errors'}"
         elif result in changed:
             yield f"{name}: repaired, {plural(len(theorems), 'theorem')} proved"
+        if step := hand_over(result):
+            yield from (f"next: {step.text}:", f"  {step.command}")
     if results and not changed and all(r.proved for r in results):
         yield f"nothing to repair: all proofs in {plural(len(results), 'module')} hold"
     if changed and not write:

@@ -11,7 +11,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.check.session.outcome.transcript import Transcript
-from tlaverify.explain.render.picture import Message, Picture, Row
+from tlaverify.kernel.picture import Message, Picture, Row
 from tlaverify.kernel.structs import replace
 from tlaverify.report.diagnostics import cut_text
 from tlaverify.report.html.frame import badge, checks_section, footer, resource, whole_page
@@ -44,7 +44,6 @@ class _Columns(Struct, frozen=True):
 
 def behaviour_page(run: Transcript, picture: Picture) -> str:
     """Render a page for a violated property. ``run`` describes how the violation was found."""
-    name, formula = picture.goal
     shape = "A column for each process, from" if len(picture.columns) > 1 else "From"
     arrows = "; an arrow is a message" if any(row.messages for row in picture.rows) else ""
     return whole_page(
@@ -58,21 +57,22 @@ def behaviour_page(run: Transcript, picture: Picture) -> str:
             ),
             class_="top",
         ),
-        tag(
-            "main",
-            checks_section(run.models),
-            tag("div", behaviour_picture(picture), class_="wide", tabindex=0),
-            tag(
-                "div",
-                tag("h2", "What should hold"),
-                tag("pre", f"{name} ==\n  {formula}" if name != formula else formula),
-                tag("h2", "Step by step"),
-                tag("pre", "\n".join(picture.text)),
-            ),
-            class_="beside",
-        ),
+        tag("main", checks_section(run.models), *show_behaviour(picture), class_="beside"),
         footer(run, run.made.command),
     )
+
+
+def show_behaviour(picture: Picture) -> tuple[Html, Html]:
+    """The drawing and the whole text, for an element of the class ``beside``."""
+    name, formula = picture.goal
+    text = tag(
+        "div",
+        tag("h2", "What should hold"),
+        tag("pre", f"{name} ==\n{textwrap.indent(formula, '  ')}" if name != formula else formula),
+        tag("h2", "Step by step"),
+        tag("pre", "\n".join(picture.text)),
+    )
+    return tag("div", behaviour_picture(picture), class_="wide", tabindex=0), text
 
 
 def behaviour_picture(picture: Picture) -> Html:

@@ -7,9 +7,11 @@ from tlaverify.check.session.files import shown_path, shown_place
 from tlaverify.check.session.outcome.results import VERDICTS, rank
 from tlaverify.check.session.outcome.transcript import CheckedModule, CheckedObligation, Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import Lines, cut_text, render_diagnostic
 from tlaverify.report.failures import FAILED, conditional_diagnostic
+from tlaverify.report.html.behaviour import show_behaviour
 from tlaverify.report.html.frame import badge, checks_section, duration, footer, resource, whole_page
 from tlaverify.report.html.listing import listing
 from tlaverify.report.html.markup import Html, data_table, tag
@@ -91,21 +93,27 @@ def _header(run: Transcript, headline: str) -> Html:
         worst, word = ("unknown", "open") if _has_open_check(run) else ("proved", "passed")
     errors = run.interrupted or any(d.severity == "error" for d in run.diagnostics)
     counts = _count_verdicts(run)
-    total = max(1, sum(n for _, n in counts))
-    parts = [
-        tag("span", class_=f"part v-{verdict}", style=f"width:{100 * n / total:.3f}%", title=f"{n} {verdict}")
-        for verdict, n in counts
-    ]
+    # One failure decides the result, so the share of the proved obligations would mislead.
+    has_failed = errors or _has_open_check(run) or worst in FAILED
     legend = [tag("li", badge(verdict), tag("strong", str(n))) for verdict, n in counts]
     return tag(
         "header",
         tag("p", tag("code", run.made.command), class_="eyebrow"),
         tag("h1", badge("error") if errors else badge(worst, word), headline),
         tag("p", "; ".join(result_lines(run)), class_="lead"),
-        tag("div", *parts, class_="meter", aria_hidden="true"),
+        None if has_failed else _draw_shares(counts),
         tag("ul", *legend, class_="legend", aria_label="Obligations by verdict"),
         class_="top",
     )
+
+
+def _draw_shares(counts: Sequence[tuple[str, int]]) -> Html:
+    total = max(1, sum(n for _, n in counts))
+    parts = (
+        tag("span", class_=f"part v-{verdict}", style=f"width:{100 * n / total:.3f}%", title=f"{n} {verdict}")
+        for verdict, n in counts
+    )
+    return tag("div", *parts, class_="meter", aria_hidden="true")
 
 
 def _count_verdicts(run: Transcript) -> list[tuple[str, int]]:
@@ -129,8 +137,10 @@ def _problems(run: Transcript, failing: Sequence[Html]) -> Html | None:
     return tag(
         "section",
         tag("h2", "Problems"),
+        *(_diagnostic(d, lines) for d in errors if d.illustration),
         tag("ul", *failing, class_="failing") if failing else None,
-        *(_diagnostic(d, lines) for d in (*errors, *conditional)),
+        *(_diagnostic(d, lines) for d in errors if not d.illustration),
+        _summarise_conditional([_diagnostic(d, lines) for d in conditional], bool(failing or errors)),
         _summarise_omitted_proofs(omitted, dict(_count_verdicts(run))["omitted"]) if omitted else None,
         *(_diagnostic(d, lines) for d in notes),
         id="amiss",
@@ -143,10 +153,19 @@ def _summarise_omitted_proofs(places: Sequence[str], count: int) -> Html:
     return tag("details", summary, tag("ul", *(tag("li", p) for p in places), class_="where"), class_="gaps")
 
 
+def _summarise_conditional(boxes: Sequence[Html], has_failure: bool) -> Html | None:
+    """After a failure, these only repeat it, so they appear after a click."""
+    summary = tag("summary", badge("conditional"), f" {plural(len(boxes), 'theorem')}")
+    return tag("details", summary, *boxes, class_="gaps", open=not has_failure) if boxes else None
+
+
 def _diagnostic(diagnostic: Diagnostic, lines: Lines) -> Html:
+    if whole := diagnostic.illustration:
+        diagnostic = replace(diagnostic, notes=tuple(note for note in diagnostic.notes if note != whole.note))
     return tag(
         "div",
         tag("pre", render_diagnostic(diagnostic, lines)),
+        tag("div", *show_behaviour(whole.picture), class_="beside") if whole else None,
         class_=f"diagnostic {diagnostic.severity}",
         role="note",
     )

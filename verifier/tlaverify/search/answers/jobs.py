@@ -8,6 +8,7 @@ from typing import Final
 from tlaverify.check.session.modules.workspace import Workspace
 from tlaverify.check.session.prove import Prover
 from tlaverify.induction.engine.turns import (
+    BUDGET,
     BudgetSpent,
     Cost,
     ScheduledJob,
@@ -112,7 +113,7 @@ class ProofJobs:
         checks = checks if self._options.prove else ()
         budget = self._options.budget
         if self._question.properties:
-            scheduler = Scheduler(_NAMED_BUDGET * budget)
+            scheduler = Scheduler(min(_NAMED_BUDGET * budget, self._options.seconds / BUDGET))
         else:
             scheduler = Scheduler(budget, patience=budget * _PATIENCE, head_start=budget * _HEAD_START)
 

@@ -1,6 +1,7 @@
 """What the caller of ``answer_question`` may choose, and what it is told meanwhile."""
 
 from collections.abc import Callable
+from math import inf
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -43,6 +44,7 @@ class InferOptions(Struct, frozen=True):
     proof_file  where the module with the proof would stand; it is not written.  None: beside the module.
     cache       keeps the results of obligations, so that a later run does not prove them again.
     resources   the processes and the memory for the exploration of the model.
+    seconds     a limit in nominal seconds on the searches for named properties, besides the budget.
     """
 
     roots: tuple[Path, ...] = ()
@@ -53,3 +55,4 @@ class InferOptions(Struct, frozen=True):
     partial: bool = False
     cache: SqliteCache | None = None
     resources: Resources = ONE_PROCESS
+    seconds: float = inf

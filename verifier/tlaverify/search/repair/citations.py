@@ -52,8 +52,11 @@ def expand_new_definitions(bench: Workbench, version: Version, new: Collection[s
     return _cite_additions(bench, version, found)
 
 
-def add_citations(bench: Workbench, version: Version) -> Version:
-    """Cite a small set of definitions, assumptions, theorems and earlier steps where that mends a step."""
+def add_citations(bench: Workbench, version: Version, until_miss: bool = False) -> Version:
+    """Cite a small set of definitions, assumptions, theorems and earlier steps where that mends a step.
+
+    until_miss  whether to stop at the first step that no citation mends.  It may be false, and others too.
+    """
     suspects = bench.list_suspects(version)
     found: defaultdict[str, list[Addition]] = defaultdict(list)
     for obligation in _select_leaves(version, suspects):
@@ -68,6 +71,8 @@ def add_citations(bench: Workbench, version: Version) -> Version:
         refuted = isinstance(result.verdict, Refuted)
         if needed := find_additions(obligation, facts, bench.prove_quickly, refuted):
             found[obligation.step] += needed
+        elif until_miss:
+            break
     return _cite_additions(bench, version, found)
 
 

@@ -3,6 +3,7 @@
 import os
 from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import Final
 
@@ -28,16 +29,15 @@ from tlaverify.check.session.run import run_project
 from tlaverify.check.session.selection.cited import add_cited
 from tlaverify.check.session.selection.find_modules import ModuleFile, ModuleFiles
 from tlaverify.check.session.selection.project import open_files
-from tlaverify.induction.table.table import CellStatus
+from tlaverify.induction.engine.turns import get_seconds_spent
+from tlaverify.induction.table.table import CellStatus, InductionTable
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.escapes import join_words
-from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.extends import extending
-from tlaverify.models.modelcheck.exploration import MAX_STATES
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.models.states.tlc.find import toolbox_specification
 from tlaverify.search.repair.assumptions import insert_assumptions, remove_unused
@@ -54,6 +54,7 @@ from tlaverify.search.repair.protected import (
     loses_comment,
     read_words_outside,
 )
+from tlaverify.search.repair.records import FalseProperty, ModuleRepair, RefutedStep, RepairOptions
 from tlaverify.search.repair.regenerate import list_doubtful_theorems, regenerate
 from tlaverify.search.repair.removal import remove_theorems
 from tlaverify.search.repair.statements import list_premises, name_of
@@ -65,67 +66,13 @@ lazy from tlaverify.search.answers.run import answer_question
 lazy from tlaverify.search.repair.lemmas import repair_invariants
 lazy from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps, replace_false_steps
 
+_SEARCH_SECONDS: Final = 300.0
+"""The nominal seconds that all searches for one module share: as many as ``verify infer`` has for a name."""
+_SECONDS_AFTER_COUNTEREXAMPLE: Final = 30.0
+"""The same once a counterexample is shown.  A person who has read it is often faster than a long search."""
 
-class RepairOptions(Struct, frozen=True):
-    """How to repair.
-
-    renamed     renamings that the user states, from old to new names.
-    assumed     formulas that a repair may add as assumptions.
-    digests     the digests of the definitions in the ledgers, by ``Module!Name``.
-    others      module files that may depend on the repaired ones, besides those in the same folder.
-    max_states  the number of states to explore in a TLC model.
-    skipped     TLC configurations, or folders with them, that are not tested.
-    """
-
-    renamed: Mapping[str, str] = field(default_factory=dict)
-    assumed: tuple[str, ...] = ()
-    digests: Mapping[str, str] = field(default_factory=dict)
-    others: tuple[Path, ...] = ()
-    max_states: int = MAX_STATES
-    skipped: tuple[Path, ...] = ()
-
-
-class ModuleRepair(Struct, frozen=True):
-    """The result for one module.
-
-    before, after  its text.  They are equal if nothing was mended, or if a property is false.
-    changes        one sentence for each change.
-    run            the results of all obligations of ``after``; None if it was not checked.
-    violations     the false properties and checks, with their behaviours.
-    errors         the errors that remain in ``after`` or in the modules that it uses.
-    notes          why a repair or a test could not be finished.
-    unreadable     whether an error is beyond repair: one of syntax, or one in the specification's modules.
-    unfinished     whether a check of a model is neither covered by a theorem nor tested in all states.
-    open           the obligations of ``after`` that are not proved.
-    interrupted    whether Ctrl-C or a cancellation came before the repair had a result.
-    """
-
-    path: Path
-    before: str
-    after: str
-    changes: tuple[str, ...] = ()
-    run: Run | None = None
-    violations: tuple[CheckOutcome, ...] = ()
-    errors: tuple[Diagnostic, ...] = ()
-    notes: tuple[str, ...] = ()
-    unreadable: bool = False
-    unfinished: bool = False
-    open: tuple[Obligation, ...] = ()
-    interrupted: bool = False
-
-    @property
-    def proved(self) -> bool:
-        """Whether all theorems of ``after`` are proved, and no violation was found."""
-        if self.run is None or self.run.interrupted or self.violations or self.errors:
-            return False
-        return all(theorem.verdict == "proved" for theorem in self.run.theorems)
-
-
-class FalseProperty(Exception):
-    """Ends the repair of a module."""
-
-    def __init__(self, violations: Sequence[CheckOutcome]) -> None:
-        self.violations = tuple(violations)
+type StepRefuter = Callable[[Snapshot, Set[str], InductionTable | None], RefutedStep | None]
+"""Takes the ids of the unproved theorems, and their table if it is known.  It may raise FalseProperty."""
 
 
 class Repairer(Struct, frozen=True, eq=False):
@@ -133,9 +80,8 @@ class Repairer(Struct, frozen=True, eq=False):
 
     Modules must come after those that they extend.  ``status`` may raise KeyboardInterrupt.
 
-    texts               the texts that differ from their files.
-    has_counterexample  whether a cell has one, given the ids of the unproved theorems.  It may raise
-                        FalseProperty.
+    texts       the texts that differ from their files.
+    on_refuted  gets a counterexample at once, before any search for lemmas.
     """
 
     workspace: Workspace
@@ -144,7 +90,8 @@ class Repairer(Struct, frozen=True, eq=False):
     caches: Caches | None = None
     status: Callable[[str], None] = lambda _: None
     texts: dict[Path, str] = field(default_factory=dict)
-    has_counterexample: Callable[[Snapshot, Set[str]], bool] = lambda *_: False
+    refute_step: StepRefuter = lambda *_: None
+    on_refuted: Callable[[RefutedStep], None] = lambda _: None
     theorems: list[SpecTheorem] = field(default_factory=list)
 
     def repair(self, path: Path, text: str, roots: Sequence[Path] = ()) -> ModuleRepair:
@@ -173,6 +120,8 @@ class _ModuleRepairer:
         self._allowed: set[str] = set()
         self._untested = False
         self._mended_texts: dict[str, Version] = {}
+        self._refuted: RefutedStep | None = None
+        self._searched = 0.0
 
     def run(self) -> ModuleRepair:
         original = self._original
@@ -209,6 +158,7 @@ class _ModuleRepairer:
             errors=errors,
             notes=(*self._notes,),
             unfinished=self._untested or not finished,
+            refuted=None if all(result.proved for result in run.results) else self._refuted,
         )
 
     def _find_best_version(self, original: Version, remove: bool) -> Version | None:
@@ -259,7 +209,8 @@ class _ModuleRepairer:
             )
 
         table = fill_table_again(bench, self._original.text, version, self._repairer.caches)
-        is_refuted = table is not None and any(table.select_cells(CellStatus.COUNTEREXAMPLE))
+        if table is not None and any(table.select_cells(CellStatus.COUNTEREXAMPLE)):
+            self._refute_step(version, (), table)
         if proved := table and take_proof(bench, self._original.text, baseline, protected, table):
             version = baseline = proved
             if not bench.has_failure(version):
@@ -276,15 +227,17 @@ class _ModuleRepairer:
                 # A theorem states these lemmas, so no edit of its steps can succeed.
                 self._notes.update(dict.fromkeys(false))
                 version = run_guarded(prove_anew)
-                if bench.has_failure(version):
+                if self._refuted is None and bench.has_failure(version):
                     self._note("correct the false lemmas, and give them to verify inductive --write")
                 return remove_unused(bench, version, assumptions)
-        version = run_guarded(add_citations) if bench.list_suspects(version) and not is_refuted else version
+        if self._refuted is None and bench.list_suspects(version):
+            version = run_guarded(partial(add_citations, until_miss=True))
         if bench.has_failure(version):
-            failing = [o.step for o in bench.list_failures(version)]
-            doubtful = {f"{version.module.name}!{name}" for name in list_doubtful_theorems(version, failing)}
-            is_refuted = self._repairer.has_counterexample(version.snapshot, doubtful) or is_refuted
-            self._refute(version, self._options.max_states, failing)
+            self._refute_step(version, [o.step for o in bench.list_suspects(version)])
+            version = version if self._refuted else run_guarded(add_citations)
+        if bench.has_failure(version):
+            is_refuted = self._refuted is not None
+            self._refute(version, self._options.max_states, [o.step for o in bench.list_failures(version)])
             version = version if is_refuted else run_guarded(remove_needless_steps)
             weak = version
             if bench.has_failure(version):
@@ -297,6 +250,16 @@ class _ModuleRepairer:
         if version.generated:
             version = run_guarded(lambda _, v: self._add_new_checks(v, protected))
         return remove_unused(bench, version, assumptions)
+
+    def _refute_step(
+        self, version: Version, failing: Sequence[str], table: InductionTable | None = None
+    ) -> None:
+        """Look for a counterexample to induction, and show the first one.  Raises FalseProperty."""
+        doubtful = {f"{version.module.name}!{name}" for name in list_doubtful_theorems(version, failing)}
+        found = self._repairer.refute_step(version.snapshot, doubtful, table)
+        if found is not None and self._refuted is None:
+            self._refuted = found
+            self._repairer.on_refuted(found)
 
     def _replace_false_steps(self, bench: Workbench, version: Version) -> Version:
         """A person's text goes only if the module is proved then.  A generated one is written anew."""
@@ -384,6 +347,18 @@ class _ModuleRepairer:
 
         final  whether it is a property, and no lemma.  If so, a violation raises FalseProperty.
         """
+        seconds = _SECONDS_AFTER_COUNTEREXAMPLE if self._refuted else _SEARCH_SECONDS
+        left = seconds * self._bench.prover.options.budget - self._searched
+        began = get_seconds_spent()
+        proof = self._search_within(left, text, name, hints, final) if left > 0 else None
+        self._searched += get_seconds_spent() - began
+        if proof is None and get_seconds_spent() - began >= left:
+            self._note("the search for lemmas has spent its budget, which --budget multiplies")
+        return proof
+
+    def _search_within(
+        self, seconds: float, text: str, name: str, hints: Sequence[str], final: bool
+    ) -> str | None:
         bench, recipe, workspace = self._bench, recipe_of(text), Workspace()
         text = self._extend_own_model(text)
         for path, other in {**self._repairer.texts, bench.path: text}.items():
@@ -395,7 +370,7 @@ class _ModuleRepairer:
             (f for f, m in self._models.items() if m.model.module.name in own and f.suffix == ".cfg"), None
         )
         question = Question(bench.path, (name,), hints=(*hints,), configuration=file)
-        options = InferOptions(bench.roots, bench.prover.options.budget, 10 * FIRST_STATES)
+        options = InferOptions(bench.roots, bench.prover.options.budget, 10 * FIRST_STATES, seconds=seconds)
         for asked in dict.fromkeys((replace(question, hints=(*hints, *recipe.values("--hint"))), question)):
             with suppress(DiagnosticError):  # a recorded hint may mention a name that is gone
                 report = answer_question(

@@ -3,6 +3,8 @@
 The cache has the cells that an edit has not changed.  The result is the file that the command would write.
 """
 
+from pathlib import Path
+
 from tlaverify.check.proofs.digests import is_proof_file
 from tlaverify.check.proofs.recipe import Recipe, is_from_table, read_digests, recipe_of
 from tlaverify.check.session.caching import Caches
@@ -34,7 +36,7 @@ def fill_table_again(
     if version.text == text and not _has_failing_step(bench, version):
         return None
     try:
-        question = _read_question(bench, recipe_of(text))
+        question = read_question(bench.path, recipe_of(text))
         options = InductiveOptions(
             roots=question.list_roots(bench.roots),
             proof_file=bench.path,
@@ -77,11 +79,13 @@ def take_proof(
     return replace(version, changes=(*baseline.changes, *version.changes))
 
 
-def _read_question(bench: Workbench, recipe: Recipe) -> Question:
+def read_question(proof: Path, recipe: Recipe) -> Question:
+    """The question of the command that has written the file ``proof``."""
+
     def read_flag(flag: str) -> str:
         return "".join(recipe.values(flag)[:1])
 
-    folder, configuration = bench.path.parent, read_flag("--config")
+    folder, configuration = proof.parent, read_flag("--config")
     return Question(
         folder / "".join(recipe.words[2:3]),
         recipe.values("--invariant"),
