@@ -309,3 +309,26 @@ async def test_the_loop_of_counterexample_and_lemma(installed, project) -> None:
         assert fixed["result"] == "holds"
         for file in ("../P.tla", "Draft.tla"):
             assert (await call(client, "try_invariant", "Lock.tla", proof_file=file))["exit"] == 2
+
+
+@pytest.mark.slow
+async def test_every_open_cell_is_listed_with_a_step_that_helps(installed, project) -> None:
+    rows = [f"{'Long' * 30}{n}" for n in range(1, 4)]
+    text = "\n".join(
+        [
+            "---- MODULE Files ----\nEXTENDS Integers, FiniteSets\nVARIABLE files",
+            r"Highest == CHOOSE f \in files : \A g \in files : f >= g",
+            r"Spec == files = {0} /\ [][files' = files \cup {Highest + 1}]_files",
+            r"TypeOK == files \subseteq Int /\ 0 \in files",
+            *(rf"{row} == \A f \in files : f > -{row[-1]}" for row in rows),
+            "====",
+        ]
+    )
+    (project / "tlaverify.toml").write_text("budget = 0.05\n", "utf-8")
+    async with serving(installed, project) as client:
+        table = await call(client, "try_invariant", "Files.tla", text=text, invariants=["TypeOK", *rows])
+        assert table["exit"] == 11 and len(table["conjuncts"]) < len(rows)
+        assert all(f"{row}/" in table["summary"] for row in rows)
+        step = table["next"][0]
+        assert step["arguments"]["lemmas"] == ["IsFiniteSet(files)"]
+        assert (await call(client, step["tool"], **step["arguments"]))["exit"] == 0

@@ -113,10 +113,16 @@ def _with_findings_only(table: JsonObject) -> JsonObject:
 def _shorten_table(table: JsonObject) -> JsonObject:
     """If the details of some cells must go, the summary still names them all."""
     short = shorten(table)
-    names = [f"{row['name']}/{cell['column']}" for row in table["conjuncts"] for cell in row["cells"]]
-    if sum(len(row["cells"]) for row in short["conjuncts"]) == len(names):
+    if _name_cells(short) == _name_cells(table):
         return short
-    return shorten(table | {"summary": f"{table['summary']}; false or open: {', '.join(names)}"})
+    summary = f"{table['summary']}; false or open: {_name_cells(table)}"
+    return shorten(table | {"summary": summary}) | {"summary": summary}
+
+
+def _name_cells(table: JsonObject) -> str:
+    """``Mutex/Enter, TypeOK/{Enter, Exit}``."""
+    rows = ((row["name"], [cell["column"] for cell in row["cells"]]) for row in table["conjuncts"])
+    return ", ".join(f"{n}/{{{', '.join(own)}}}" if own[1:] else f"{n}/{own[0]}" for n, own in rows if own)
 
 
 def _rank_cell(cell: JsonObject) -> int:
@@ -172,6 +178,8 @@ def _arguments(words: list[str], call: ToolCall) -> JsonObject:
         elif "!" in word:
             module = Path(call.arguments["path"]).with_name(f"{word.partition('!')[0]}.tla")
             arguments |= {"path": str(module), "selector": word}
+    if call.arguments.get("text") and Path(arguments.get("path", "")) == Path(call.arguments["path"]):
+        arguments["text"] = call.arguments["text"]  # the file has another one
     return arguments
 
 

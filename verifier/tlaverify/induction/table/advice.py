@@ -7,6 +7,7 @@ from typing import Final
 
 from tlaverify.induction.assumptions.consistency import require_consistent
 from tlaverify.induction.table.filling import CandidateCells, Filling
+from tlaverify.induction.table.table import NOT_FINITE
 from tlaverify.induction.table.tactics.structured import split_into_cases
 from tlaverify.induction.table.view import CellView
 from tlaverify.kernel.rewrite import conjuncts
@@ -72,7 +73,7 @@ def narrow_open_cells(view: CellView) -> None:
         ]
         with table.structured.open_theory(table.builder) as theory:
             missing = dict.fromkeys(list_missing_finiteness(theory.notation, key))
-        advice = [f"a set is not known to be finite; add this to the invariant: {text}" for text in missing]
+        advice = [NOT_FINITE + text for text in missing]
         view.parts[key] = (*lemmas, *advice, *filter(None, [view.cells.theorems.describe_use(key)]))
 
 

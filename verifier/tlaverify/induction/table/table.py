@@ -23,6 +23,8 @@ NOT_REACHED: Final = "not reached"
 """The reason of a cell that no solver had tried when the run was interrupted."""
 NOT_TRIED: Final = "not tried"
 """The reason of a cell whose proof was skipped: another has a counterexample, or the user chose others."""
+NOT_FINITE: Final = "a set is not known to be finite; add this to the invariant: "
+"""Begins a part of an open cell.  The formula follows."""
 
 
 class CellStatus(Enum):

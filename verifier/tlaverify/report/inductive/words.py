@@ -13,6 +13,7 @@ from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.induction.graph.prover import UNREADABLE
 from tlaverify.induction.question.subject import split_lemma
 from tlaverify.induction.table.table import (
+    NOT_FINITE,
     NOT_REACHED,
     NOT_TRIED,
     Answered,
@@ -289,6 +290,9 @@ def cell_next_step(table: InductionTable, cell: Cell) -> Suggestion:
     if cell.is_open:
         if cell.reason.startswith(UNREADABLE):
             return Suggestion("rename the definition or the lemma that conflicts with a name in the proof")
+        if finite := [part.removeprefix(NOT_FINITE) for part in cell.parts if part.startswith(NOT_FINITE)]:
+            flags = (word for formula in finite for word in ("--lemma", formula))
+            return Suggestion("the cell may be false for an infinite set", command(table, *flags))
         if table.scope.unsaid:
             flags = (word for formula in table.scope.unsaid for word in ("--assume", formula))
             advice = "the proof may need an assumption that the module lacks"
