@@ -24,6 +24,7 @@ IN_EMPTY_FOLDER = [
     pytest.param("docs/overview.md", "", [10, 0, 0, 13, 0, 10, 0], marks=pytest.mark.slow),
     pytest.param("docs/tutorial.md", "", [0, 10, 0, 0, 0, 10]),
     pytest.param("docs/quorums.md", "", [10, 10, 0, 0, 0], marks=pytest.mark.slow),
+    pytest.param("docs/layers.md", "", [10, 0, 11, 0, 0, 10], marks=pytest.mark.slow),
     pytest.param("docs/proofs.md", "", [10, 0, 0, 11, 0], marks=pytest.mark.slow),
     pytest.param("docs/inductive.md", "", [10, 0, 0, 0, 11, 0, 0, 0, 10], marks=pytest.mark.slow),
     pytest.param("docs/pluscal.md", "", [0, 0, 4, 0, 10]),
