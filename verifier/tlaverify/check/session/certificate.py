@@ -112,7 +112,8 @@ def certify_module(
 def audit_citations(proof: Snapshot, obligations: Sequence[Obligation], prover: Prover) -> dict[Cited, str]:
     """Prove the theorems that these obligations of a generated module cite.  Returns the unproved ones."""
     selected = SelectedModule(proof.path, snapshot=proof, roots=proof.roots)
-    return Standing(Project((selected,)), prover.options, prover.pool).unproved(selected, obligations)
+    standing = Standing(Project((selected,)), prover.options, prover.pool, fail_fast=True)
+    return standing.unproved(selected, obligations)
 
 
 class _Comparison:

@@ -52,6 +52,8 @@ def run_project(
     started: float | None = None,
     known: Callable[[Obligation], Result | None] = lambda _: None,
     overrides: ModelRecord | None = None,
+    *,
+    wants_notes: bool = True,
 ) -> Run:
     """Prove the selected obligations, and those of the theorems that they depend on.
 
@@ -59,6 +61,7 @@ def run_project(
     started  the start of the run, from ``time.perf_counter``; by default, now.
     known    gives an earlier result of an obligation, if any.  A proof is reused only for an equal one.
     overrides  what flags such as ``--set`` say about the TLC model, if anything.  It may be an example.
+    wants_notes  whether to search for actions that never happen.  That changes no verdict.
 
     The run has the project's diagnostics and new ones, such as errors for wrong cache entries that
     ``options.recheck`` finds.
@@ -87,7 +90,8 @@ def run_project(
                     batch, assumed, results, options, pool, memory=memory, overrides=overrides
                 )
                 read = [_with_text(m, project) if vacuity.needs_text(m) else m for m in batch]
-                batch = with_idle_actions([*map(vacuity.examine, read)])
+                batch = [*map(vacuity.examine, read)]
+                batch = with_idle_actions(batch) if wants_notes else batch
         except KeyboardInterrupt:
             halted = INTERRUPTED
         new += (d for m in batch for d in m.warnings if d.code in VACUITY_CODES)

@@ -27,11 +27,14 @@ class Stated(Struct, frozen=True):
 
 
 class Standing:
-    """Proves cited theorems when it is asked about them, and remembers the results."""
+    """Proves cited theorems when it is asked about them, and remembers the results.
 
-    def __init__(self, project: Project, options: Options, pool: WorkerPool) -> None:
+    fail_fast  whether the first open step settles a theorem's state.  A later one may be refuted.
+    """
+
+    def __init__(self, project: Project, options: Options, pool: WorkerPool, fail_fast: bool = False) -> None:
         self._project: Final = project
-        self._options: Final = replace(options, refuter=REFUTER, parts=False, fail_fast=False)
+        self._options: Final = replace(options, refuter=REFUTER, parts=False, fail_fast=fail_fast)
         self._pool: Final = pool
         self._states: Final[dict[tuple[str, str], str]] = {}
         self._citations: Final = CitationAudit()
@@ -70,7 +73,7 @@ class Standing:
         own = replace(module, theorems=(SelectedTheorem(theorem, obligations, ()),), cited=(), whole=False)
         project = add_cited(Project((own,)))
         list_assumed([*project.cited, *project.modules], self._citations)
-        checked = run_project(project, self._options, self._pool)
+        checked = run_project(project, self._options, self._pool, wants_notes=False)
         if checked.interrupted:  # that says nothing about the theorem, and the caller must stop, too
             raise KeyboardInterrupt
         (run,) = checked.theorems

@@ -74,6 +74,8 @@ class FiniteAnswer(Struct, frozen=True):
     reason      why the result is UNKNOWN, or what has no value in a state outside the bounds.
     is_enabled  False if the column is Init, and no state satisfies it; None if none could be confirmed.
     holds       is set if there is no counterexample, and only the user has chosen bounds.
+    built_in    the conjuncts that the form of the state makes true, such as ``Len(q) \\in Nat``.  No core
+                has them, but a proof may need them.
     """
 
     result: FiniteResult
@@ -83,6 +85,7 @@ class FiniteAnswer(Struct, frozen=True):
     reason: str = ""
     is_enabled: bool | None = True
     holds: Holds | None = None
+    built_in: tuple[str, ...] = ()
 
 
 class ColumnTask(NamedTuple):
@@ -351,7 +354,10 @@ class _Encoding:
             bounds.append(f"numbers that index a set or a function are at most {max(grounder.integers)}")
         bounds += grounder.cuts
         result = FiniteResult.HOLDS if holds and not holds.bounds else FiniteResult.BOUNDED
-        return FiniteAnswer(result, tuple(bounds), tuple(premises), is_enabled=is_enabled, holds=holds)
+        built_in = tuple(name for name, lit in self._premises.items() if lit == TRUE)
+        return FiniteAnswer(
+            result, tuple(bounds), tuple(premises), is_enabled=is_enabled, holds=holds, built_in=built_in
+        )
 
     def _read_premises(self, core: Core, fails: Lit, given: Mapping[str, Lit], goal: str) -> list[str]:
         if not self._task.wants_cores:

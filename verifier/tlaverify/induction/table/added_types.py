@@ -86,6 +86,11 @@ class MissingTypes(Struct, dict=True):
                 loose[variable] = builtin("\\in", stated[0], loosen(stated[1], self.decider.system.own))
         return loose
 
+    @property
+    def guessed_shapes(self) -> dict[Symbol, Term]:
+        """The shapes of the deferred variables.  No added row excludes a counterexample that has these."""
+        return {v: self._find_shape(TypeFact(v, formula)) or formula for v, formula in self.guessed.items()}
+
     @cached_property
     def _deferrable(self) -> dict[Symbol, Term]:
         """The type of a bag of messages takes long to prove, and needs those of all that they carry.

@@ -42,6 +42,7 @@ from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, builtin, conjunction
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.systems.unfold import unfold_head
 
 _FORMULA_WIDTH: Final = 88
@@ -100,6 +101,7 @@ class Filling(Struct, dict=True, kw_only=True):
     layers    the proved invariants that every cell assumes.
     reserved  names that the proof must not define.
     needs_proofs  whether a cell needs a proof even if it holds for all constants that the module allows.
+    left_types    the likely types that exclude the first counterexample, if the row lacks them.
     """
 
     context: QuestionContext
@@ -113,6 +115,7 @@ class Filling(Struct, dict=True, kw_only=True):
     reserved: set[str] = field(default_factory=set)
     needs_proofs: bool = False
     listener: FillingListener = field(default_factory=FillingListener)
+    left_types: Sequence[Term] = ()
     _cells: CandidateCells | None = None
     _loop: CellLoop | None = None
     _may_complete: bool = True
@@ -205,7 +208,7 @@ class Filling(Struct, dict=True, kw_only=True):
         """Add the other types as soon as a cell shows that it needs them, and else as a last resort."""
         if self._may_complete:
             self.loop.decide(_QUICK_BUDGET)
-            if self._needs_deferred_types():
+            if self._needs_deferred_types() and not self._refute_within_shapes():
                 self._complete_types()
         work()
         if self._may_complete and self.cells.table.list_open() and not self.cells.table.refuted:
@@ -226,6 +229,17 @@ class Filling(Struct, dict=True, kw_only=True):
         keys = cells.table.list_open()
         is_open = any(key.conjunct == cells.candidate.added for key in keys)
         return is_open or bool(cells.fixed.find_steps(keys, self.types.loose))
+
+    def _refute_within_shapes(self) -> bool:
+        """Whether a cell fails only for the shapes of the deferred types.  Proving those would not help."""
+        cells = self.cells
+        keys = [key for key in cells.table.list_open() if key.conjunct != cells.candidate.added]
+        steps = cells.fixed.find_steps(keys, self.types.guessed_shapes)
+        for meaning in (decision.meaning for decision in steps.values() if decision.meaning):
+            self.left_types = [f for f in self.types.guessed.values() if truth(f, meaning) is not True]
+            break
+        cells.fixed.accept(steps)
+        return bool(steps)
 
     def prepare_proof(self) -> None:
         """Join the easy cells of each column, and drop what the lemmas of the hard ones do not need."""

@@ -138,6 +138,7 @@ def _describe_candidate(filling: Filling) -> CheckedCandidate:
         properties=tuple(list_properties(filling.context, filling.given)),
         claim=InvarianceClaim(builder.scope.specification, goal, definitions),
         added_types=candidate.added,
+        narrower_types=builder.scope.print_line(conjunction(left)) if (left := filling.left_types) else "",
         untyped=tuple(variable.name for variable in system.variables if variable not in typed),
         step_only=starts_from_candidate(system, [candidate.formula]),
     )

@@ -168,7 +168,7 @@ class CheckedCandidate(Struct, frozen=True):
     added_types  the name of the row with the types that it lacks; empty if there is none.
     untyped      the variables that have no type.
     step_only    whether the initial predicate only restates it.
-    narrower_types  the text of a lemma about types that makes it inductive; empty if none is known.
+    narrower_types  the text of a lemma about types that excludes its counterexamples; empty if none is known.
     """
 
     title: str

@@ -240,7 +240,7 @@ def next_step(table: InductionTable) -> Suggestion:
             return Suggestion(f"correct {names}, the specification or the configuration's replacements")
         return Suggestion(f"correct {names} or the specification, or add a missing assumption with --assume")
     if lemma := table.candidate.narrower_types:
-        advice = "narrower types make the invariant inductive; if you intend them, add them as a lemma"
+        advice = "narrower types exclude the counterexample; if you intend them, add them as a lemma"
         return Suggestion(advice, command(table, "--lemma", lemma))
     cells = [*list_findings(table), *(cell for cell in table.cells if cell.is_open)]
     if cells:

@@ -70,8 +70,11 @@ def _decide(
     keys = list(filter(table.is_open, keys))
     decide([key for key in keys if key not in fixed.answers])
     for key in filter(table.is_open, keys):
-        known = fixed.answers[key] if fixed.is_unrefuted(key) else table.earlier.get(key)
-        plan = table.make_plan(key, known.premises if known else ())
+        if fixed.is_unrefuted(key):
+            answer = fixed.answers[key]
+            plan = table.make_plan(key, {*answer.premises, *set(answer.built_in).difference(table.finite)})
+        else:
+            plan = table.make_plan(key, table.earlier[key].premises if key in table.earlier else ())
         if table.finite and _needs_finite_sets(table, table.builder.list_terms(key, plan)):
             plan = table.make_plan(key, [*plan.premises, *table.finite])
         table.graph.plans[key] = plan

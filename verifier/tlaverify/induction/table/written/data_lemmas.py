@@ -36,8 +36,7 @@ def choose_folding(
     foldable = {symbol for symbol in operators if not only_hard or is_hard_operator(symbol, own)}
     folded = frozenset(foldable.intersection(_list_visible(terms, foldable, own)))
     cited = {name: lemma for name, lemma in lemmas.items() if not folded.isdisjoint(symbols_in(lemma))}
-    if cited:
-        cited |= {name: lemma for name, lemma in lemmas.items() if _is_fact_about(lemma, used)}
+    cited |= {name: lemma for name, lemma in lemmas.items() if _is_fact_about(lemma, used)}
     visible = _list_visible([*terms, *cited.values()], folded, own)
     return Folding(tuple(cited), folded, tuple(symbol for symbol in visible if symbol not in folded))
 
