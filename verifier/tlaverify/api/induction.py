@@ -77,6 +77,7 @@ def inductive(
     fixed_constants: bool = False,
     only: Sequence[str] = (),
     fail_fast: bool = False,
+    narrows_all: bool = False,
     may_guess: bool = True,
     keeps_switches: bool = True,
     unproved: Sequence[str] = (),
@@ -93,6 +94,7 @@ def inductive(
     on_columns  is called with the names of the columns, before their cells.
     on_cells    is called with the unfinished table whenever a query has ended.
     on_counterexample  is called with each false cell as soon as it is found.
+    narrows_all  whether every open cell gets the lemmas that would close it, as with ``--verbose``.
     may_guess   whether the proofs may assume what the TLC model only suggests about the constants.
     keeps_switches  whether the question is only about the values that it gives to Booleans and modes.
     unproved    names of the module's theorems whose proofs are known to fail. They are not checked again.
@@ -124,6 +126,7 @@ def inductive(
         wants_proof=proof_file is not None,
         only=(only,) if isinstance(only, str) else tuple(only),
         fail_fast=fail_fast,
+        narrows_all=narrows_all,
         may_guess=may_guess,
         keeps_switches=keeps_switches,
         unproved=tuple(unproved),

@@ -111,6 +111,7 @@ def verify_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
             fixed_constants=flags.fixed_constants,
             only=flags.only or (),
             fail_fast=bool(flags.fail_fast),
+            narrows_all=flags.verbose,
             job=job,
         )
     with reporting():

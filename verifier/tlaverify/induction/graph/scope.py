@@ -75,7 +75,8 @@ class ProofScope:
         self.taken: Final = {*system.module.scope.names, *graph.rows}
         self._imported: Final[dict[Symbol, str]] = {}
         self._equations: Final[dict[Symbol, str]] = {}
-        self.large_helpers: Final = find_large_helpers(system, problem.related or (problem.goal,))
+        large = find_large_helpers(system, problem.related or (problem.goal,))
+        self.large_helpers: Final = tuple(filter(self._has_provable_equation, large))
         extends = deduplicate((added.module or system.module.name, "TLAPS", *added.extends))
         self.outline: Final = Outline(name, extends, self._write_system())
         self._import_sums()
@@ -312,7 +313,7 @@ class ProofScope:
         return [symbol for symbol in self._symbols if symbol in own and is_local_recursion(own[symbol])]
 
     def _has_provable_equation(self, helper: Symbol) -> bool:
-        """False if the helper uses a LOCAL definition, which the proof of its equation could not expand."""
+        """False if the helper uses a definition without a name here: a LOCAL one, or one of two equal ones."""
         used = (s for s in symbols_in(self._system.own[helper].body) if s.kind is Kind.DEFINED)
         return all(called(s, self._names).partition("!")[0] in self._system.module.exports for s in used)
 

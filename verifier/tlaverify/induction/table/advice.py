@@ -26,7 +26,7 @@ They take about as long as a small table.
 _FEW_STATES: Final = 1_000
 """The same if no cell has a counterexample for the fixed constants."""
 _SPLIT_CELLS: Final = 3
-"""The number of open cells that are narrowed down.  A report explains as many."""
+"""The number of open cells that are narrowed down by default.  A report explains as many."""
 
 
 def check_assumptions(filling: Filling) -> None:
@@ -56,12 +56,12 @@ def find_false_conjuncts(filling: Filling, violated: dict[str, ModelAnswer]) -> 
         _explore(filling, asked - {*failing, *table.graph.find_inductive_subset()}, violated)
 
 
-def narrow_open_cells(view: CellView) -> None:
-    """Give the first open cells the lemmas that would close them.  A cell may turn out to need none."""
+def narrow_open_cells(view: CellView, narrows_all: bool) -> None:
+    """Give the open cells the lemmas that would close them.  A cell may turn out to need none."""
     table = view.cells.table
     cells = {key: view.build_cell(key) for key in table.keys if key in table.graph.failures}
     tried = [key for key, cell in cells.items() if cell.is_open and not cell.was_skipped]
-    for key in tried[:_SPLIT_CELLS]:
+    for key in tried if narrows_all else tried[:_SPLIT_CELLS]:
         split = split_into_cases(table, key, view.cells.theorems.cite_for_cases(key))
         if plan := split.prove():
             table.trials.try_plans({key: iter([plan])})

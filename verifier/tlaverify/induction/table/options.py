@@ -31,6 +31,7 @@ class InductiveOptions(Struct, frozen=True):
     may_guess   whether the proofs may assume what the TLC model only suggests about the constants.
     keeps_switches  whether the model's Booleans and modes belong to the question.
     fail_fast   whether to stop at the first counterexample.
+    narrows_all  whether every open cell gets the lemmas that would close it, and not only the first few.
     on_counterexample  is called with each false cell as soon as it is found, those of new rows first.
     """
 
@@ -50,4 +51,5 @@ class InductiveOptions(Struct, frozen=True):
     may_guess: bool = True
     keeps_switches: bool = True
     fail_fast: bool = False
+    narrows_all: bool = False
     on_counterexample: Callable[[Cell], None] = lambda _: None

@@ -151,7 +151,7 @@ class _Run:
             advice.check_assumptions(filling)
             advice.find_false_conjuncts(filling, found.violated)
             if not (table.refuted or found.violated):
-                advice.narrow_open_cells(self.progress.view)
+                advice.narrow_open_cells(self.progress.view, filling.options.narrows_all)
                 if not table.graph.list_open_cells():
                     found.certificate = certify(filling, self._disagreements)
         if not (found.violated or (found.certificate and found.certificate.in_model.violated)):

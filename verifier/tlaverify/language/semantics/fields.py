@@ -23,7 +23,9 @@ def odd_fields(program: Program) -> tuple[Diagnostic, ...]:
     made: Counter[str] = Counter()
     read: Counter[str] = Counter()
     main = list(_uses(program.main.node))
-    for info in program.modules.values():
+    # A program may have been cut down to one module.
+    modules = {info.name: info for info in (*program.main.imported, *program.modules.values())}
+    for info in modules.values():
         if info.library:  # the records of the library do not belong to the specification
             continue
         for name, _, making in main if info is program.main else _uses(info.node):
