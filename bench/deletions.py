@@ -1,9 +1,10 @@
 """Delete each conjunct of an invariant in turn: ``python -m bench deletions MODULE INVARIANT [OPTION...]``.
 
-``verify inductive`` then gets the module with the OPTIONs.  It should show a counterexample, or prove the rest.
-A run is stopped after ten CPU seconds.  If it has no answer by then, another one gets a minute.
-A conjunct that only joins other names of MODULE stands for these.  The exit code is 1 if more than a tenth of
-the tables have no answer.
+``verify inductive`` then gets the module with the OPTIONs.  It should show a counterexample, or prove the
+rest.  A conjunct that only joins other names of MODULE stands for these.
+
+A run is stopped at its first counterexample, or after a minute of CPU time.  The exit code is 1 if more than
+a tenth of the tables have no answer.
 """
 
 import argparse
@@ -22,7 +23,7 @@ from tlaverify.language.syntax import ast
 from tlaverify.language.syntax.parse import parse_module
 from tlaverify.language.syntax.source import read_source
 
-_LIMITS: Final = (10.0, 60.0)
+_LIMIT: Final = 60.0
 _OPEN: Final = "open"
 
 
@@ -34,9 +35,9 @@ def _read_name(expression: ast.Expr) -> str:
 def _split(expression: ast.Expr) -> list[ast.Expr]:
     if isinstance(expression, ast.Junction) and expression.op == "/\\":
         return [part for item in expression.items for part in _split(item)]
-    if isinstance(expression, ast.OpApp) and isinstance(head := expression.path[0], ast.Name):
-        if head.name == "/\\":
-            return [part for argument in head.args for part in _split(argument)]
+    head = expression.path[0] if isinstance(expression, ast.OpApp) else None
+    if isinstance(head, ast.Name) and head.name == "/\\":
+        return [part for argument in head.args for part in _split(argument)]
     return [expression]
 
 
@@ -57,14 +58,24 @@ def delete(text: str, span: ast.Span) -> tuple[str, str]:
     return f"{text[:start]}TRUE{text[end:]}", " ".join(text[start:end].split())
 
 
-def decide(module: Path, options: Sequence[str], limit: float) -> tuple[str, float]:
+def decide(module: Path, options: Sequence[str]) -> tuple[str, float]:
     """The first cell with a counterexample, ``proved`` or ``open``, and the CPU seconds."""
-    command = [VERIFY, "inductive", module.name, *options, "--json", "--jobs", "1", "--no-cache"]
-    cost = cost_of(command, module.parent, limit)
+    trace = module.with_name("trace.jsonl")
+    trace.touch()
+    flags = ["--trace", trace.name, "--json", "--jobs", "1", "--no-cache"]
+
+    def is_refuted() -> bool:
+        """A step that leaves an added type is no answer."""
+        lines = trace.read_text(encoding="utf-8").splitlines()
+        return any('"counterexample"' in line and '"Types/' not in line for line in lines)
+
+    cost = cost_of(
+        [VERIFY, "inductive", module.name, *options, *flags], module.parent, _LIMIT, until=is_refuted
+    )
     rows = json.loads(cost.output or "{}").get("conjuncts", ())
     cells = ((row, cell) for row in rows for cell in row["cells"])
     refuted = (f"{row['name']}/{cell['column']}" for row, cell in cells if cell["status"] == "counterexample")
-    return next(refuted, "proved" if cost.code == 0 else _OPEN), min(cost.cpu, limit)
+    return next(refuted, "proved" if cost.code == 0 else _OPEN), cost.cpu
 
 
 def main() -> int:
@@ -76,16 +87,13 @@ def main() -> int:
     source = read_source(flags.module)
     bodies = {unit.name: unit.body for unit in parse_module(source).units if isinstance(unit, ast.OpDef)}
     answers = []
-    print("| Deleted | Answer | CPU seconds, at most |\n|---|---|---:|")
+    print("| Deleted | Answer | CPU seconds |\n|---|---|---:|")
     for conjunct in list_conjuncts(flags.invariant, bodies):
         text, deleted = delete(source.text, conjunct.span)
         with tempfile.TemporaryDirectory() as scratch:
             copy = Path(shutil.copytree(flags.module.parent, Path(scratch, "model")), flags.module.name)
             copy.write_text(text, encoding="utf-8")
-            for limit in _LIMITS:
-                answer, seconds = decide(copy, ["--invariant", flags.invariant, *options], limit)
-                if answer != _OPEN or seconds < limit:
-                    break
+            answer, seconds = decide(copy, ["--invariant", flags.invariant, *options])
         answers.append(answer)
         print(f"| `{deleted[:50]}` | {answer} | {seconds:.0f} |", flush=True)
     return int(10 * answers.count(_OPEN) > len(answers))

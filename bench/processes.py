@@ -8,7 +8,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from math import inf
@@ -48,11 +48,16 @@ def adopt_orphans() -> None:
 
 
 def cost_of(
-    command: Sequence[str], folder: Path, limit: float = inf, environment: Mapping[str, str] | None = None
+    command: Sequence[str],
+    folder: Path,
+    limit: float = inf,
+    environment: Mapping[str, str] | None = None,
+    until: Callable[[], bool] = lambda: False,
 ) -> Cost:
     """Run ``command`` in ``folder``, and wait for all that it started.  Several threads may do so at once.
 
     After ``limit`` CPU seconds it gets SIGTERM, on which ``verify`` reports what it has (Linux).
+    With a limit, it gets that earlier if ``until`` becomes true.
     """
     with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors:
         started = time.perf_counter()
@@ -61,7 +66,7 @@ def cost_of(
             process_group=0,
         )  # fmt: skip
         try:
-            seen = _enforce_limit(process.pid, limit) if limit < inf else 0.0
+            seen = _enforce_limit(process.pid, limit, until) if limit < inf else 0.0
             _, status, usage = os.wait4(process.pid, 0)
         except KeyboardInterrupt:  # the terminal does not signal another group
             os.killpg(process.pid, signal.SIGKILL)
@@ -80,16 +85,17 @@ def cost_of(
         )
 
 
-def _enforce_limit(pid: int, limit: float) -> float:
+def _enforce_limit(pid: int, limit: float, until: Callable[[], bool]) -> float:
     """Return the CPU seconds that were last seen, once the process has ended."""
     seen = 0.0
+    is_stopped = False
     while os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG | os.WNOWAIT) is None:
-        was_in_time = seen <= limit
         with suppress(OSError):  # a worker has just ended
             seen = max(seen, cpu_so_far(pid))
         if seen > limit + _GRACE_SECONDS:
             os.killpg(pid, signal.SIGKILL)
-        elif seen > limit and was_in_time:  # a second signal would end its report
+        elif not is_stopped and (seen > limit or until()):  # a second signal would end its report
+            is_stopped = True
             os.kill(pid, signal.SIGTERM)
         time.sleep(_LOOK)
     return seen

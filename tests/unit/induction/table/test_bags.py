@@ -122,3 +122,17 @@ def test_a_derived_type_does_not_replace_a_narrower_one_that_is_inductive(ask: A
 def test_a_type_without_a_proof_gives_no_counterexample(ask: Ask) -> None:
     found = ask("Receipts.tla -p Inv --budget 0.1")
     assert found["exit"] in (0, 11) and not found["false"]
+
+
+def test_a_missing_type_beside_a_bag_is_shown_and_offered(ask: Ask) -> None:
+    found = ask("Journal.tla -p Sent")
+    assert found["false"] == {"Sent/Send"} and "Types" not in list_rows(found)
+    (step,) = found["next"]
+    assert r"read \in Nat" in step["command"]
+
+
+def test_a_core_keeps_what_the_guessed_types_make_true(ask: Ask) -> None:
+    """No circuit needs ``Listed``, but a maximum exists only if the length is a number."""
+    found = ask("Journal.tla -p Listed -p Natural")
+    assert found["exit"] == 0 and "Types" not in list_rows(found)
+    assert found["cells"]["Natural/Skip"]["premises"] == ["Listed", "Natural"]

@@ -67,3 +67,27 @@ def test_only_a_proved_invariant_is_assumed(ask: Ask, old: str, new: str) -> Non
     edit(old, new)
     found = ask(f"{QUESTION} -x")
     assert found["exit"] == 10 and "on top of" not in found["summary"]
+
+
+@pytest.mark.parametrize(
+    ("fair", "code"),
+    [(r"\E n \in 1..2 : total > n /\ Add(n)", 0), (r"\E n \in 1..3 : total > n /\ Add(n)", 10)],
+    ids=["a part of Next", "more than Next"],
+)
+def test_fairness_of_a_guarded_action_keeps_the_layer(ask: Ask, fair: str, code: int) -> None:
+    edit(
+        "Next == ", "Add(n) == step' = step + n /\\ UNCHANGED total\nNext == (\\E n \\in 1..2 : Add(n)) \\/ "
+    )
+    edit("<<step, total>>\nFirst", f"<<step, total>> /\\ WF_step({fair})\nFirst")
+    edit("BY DEF First, Next", "BY DEF First, Next, Add")
+    found = ask(f"{QUESTION} -x")
+    notes = [d["message"] for d in found["diagnostics"] if d["code"] == "not-used"]
+    assert found["exit"] == code and bool(code) == any("liveness conditions" in note for note in notes)
+
+
+def test_the_time_limit_ends_the_check_of_a_layer(ask: Ask) -> None:
+    """The theorem must not count as unproved, so that the table would go on without it."""
+    claim = r"\A a, b, c \in Nat : a * a * a + b * b * b = c * c * c => a * b = 0"
+    edit("<1> QED", f"<1>3. {claim} OBVIOUS\n<1> QED")
+    found = ask(f"{QUESTION} --budget 1000 --time-limit 2")
+    assert found["exit"] == 11 and not found["false"]

@@ -58,3 +58,11 @@ TypeOK == used \subseteq Nat /\ last \in used
     cells = ask("Files.tla -p TypeOK --budget 0.2")["cells"].values()
     parts = [part for cell in cells for part in cell["parts"]]
     assert "a set is not known to be finite; add this to the invariant: IsFiniteSet(used)" in parts
+
+
+def test_verbose_narrows_every_open_cell(ask: Ask) -> None:
+    rows = "".join(f"Above{n} == price[0] <= price[bid] + {n}\n" for n in range(1, 4))
+    edit("====", f"{rows}====")
+    found = ask("Market.tla -p Inv -p Above1 -p Above2 -p Above3 --budget 0.02 --verbose")
+    left = [cell for cell in found["cells"].values() if cell["status"] != "proved"]
+    assert len(left) > 3 and all(cell["parts"][0].startswith("LEMMA") for cell in left)

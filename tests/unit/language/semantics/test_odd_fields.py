@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+from tlaverify.check.session.modules.snapshot import warnings_of_all
 from tlaverify.language.semantics.fields import odd_fields
 from tlaverify.language.semantics.load import load_module
 
@@ -24,3 +25,9 @@ def test_a_field_that_no_record_has(tmp_path: Path) -> None:
 
 def test_fields_of_records_made_elsewhere_are_left_alone(tmp_path: Path) -> None:
     assert warnings(tmp_path, "R == [ballot: {1}]\nF(m) == m.colour\nG(m) == m.ballot") == []
+
+
+def test_an_extended_module_may_make_the_record(tmp_path: Path) -> None:
+    (tmp_path / "Base.tla").write_text("---- MODULE Base ----\nR == [mtype : {1}]\n====\n", encoding="utf-8")
+    assert warnings(tmp_path, "EXTENDS Base\nS == [type : {1}]\nF(m) == m.mtype") == []
+    assert warnings_of_all(load_module(tmp_path / "M.tla")) == ()

@@ -313,7 +313,7 @@ class ProofScope:
         return [symbol for symbol in self._symbols if symbol in own and is_local_recursion(own[symbol])]
 
     def _has_provable_equation(self, helper: Symbol) -> bool:
-        """False if the helper uses a definition without a name here: a LOCAL one, or one of two equal ones."""
+        """False if the helper uses a definition without a name: a LOCAL one, or one of two equal ones."""
         used = (s for s in symbols_in(self._system.own[helper].body) if s.kind is Kind.DEFINED)
         return all(called(s, self._names).partition("!")[0] in self._system.module.exports for s in used)
 

@@ -6,6 +6,7 @@ The final theorem cites the layer's theorem, so the certificate checks that noth
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from typing import Final
 
 from msgspec import Struct
 
@@ -29,6 +30,11 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts
 
+_MAY_EXCLUDE_STATES: Final = (
+    "only about the behaviours that satisfy the liveness conditions of the specification"
+)
+_HAS_LOCAL_NAMES: Final = "about definitions that another module cannot name"
+
 
 class InvariantLayer(Struct, frozen=True):
     """The theorem ``Spec => []formula``.  ``opening`` has the temporal definitions in its premise."""
@@ -46,23 +52,26 @@ def find_layers(
     unproved  the theorems that must not be used, with their states.  It gets those that turn out unproved.
     """
     layers: list[InvariantLayer] = []
-    for layer in _list_stated(system):
+    for layer, obstacle in _list_stated(system):
         if layer.theorem not in unproved and _lie_below([*layers, layer], given, system):
-            if state := _audit(layer.theorem, system.module, trials):
+            if state := obstacle or _audit(layer.theorem, system.module, trials):
                 unproved[layer.theorem] = state
             else:
                 layers.append(layer)
     return tuple(layers)
 
 
-def _list_stated(system: TransitionSystem) -> Iterator[InvariantLayer]:
-    """The named theorems with a proof and no LOCAL names, whose premises are part of the specification."""
+def _list_stated(system: TransitionSystem) -> Iterator[tuple[InvariantLayer, str]]:
+    """The named theorems with a proof, whose premises are part of the specification.
+
+    Each comes with the reason why it cannot be a layer, or else with an empty text.
+    """
     theorems = _list_theorems(system.module)
     if not theorems:
         return
     known = set(all_conjuncts(system.specification, system.own))
-    if not looks_machine_closed(Instance(system, {})):  # such a premise may exclude reachable states
-        known.difference_update(all_conjuncts(conjunction(system.fairness), system.own))
+    is_closed = looks_machine_closed(Instance(system, {}))
+    doubtful = set() if is_closed else set(all_conjuncts(conjunction(system.fairness), system.own))
     names = read_exported_names(system)
     for name, (_, unit) in theorems.items():
         if unit.node.proof is None or name not in system.module.exports:
@@ -77,8 +86,10 @@ def _list_stated(system: TransitionSystem) -> Iterator[InvariantLayer]:
             used = (*opening, *symbols_in(premise), *symbols_in(formula, system.own))
             is_citable = all(called(symbol, names) for symbol in used if symbol in system.own)
             is_invariant = level_of(formula, system.definitions) is Level.STATE
-            if is_invariant and is_citable and known.issuperset(all_conjuncts(premise, system.own)):
-                yield InvariantLayer(name, formula, opening)
+            premises = set(all_conjuncts(premise, system.own))
+            if is_invariant and premises <= known:
+                obstacle = _MAY_EXCLUDE_STATES if premises & doubtful else ""
+                yield InvariantLayer(name, formula, opening), obstacle if is_citable else _HAS_LOCAL_NAMES
 
 
 def _lie_below(

@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.kernel.binders import exists, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import canonical, conjuncts
-from tlaverify.kernel.shapes import is_call, is_universal
+from tlaverify.kernel.shapes import is_call, is_existential, is_universal
 from tlaverify.kernel.term import Bound, Level, Symbol, Term, builtin, is_builtin_of
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.models.evaluate.values import Value
@@ -58,6 +58,9 @@ def list_doubtful(instance: Instance, formulas: Iterable[Term]) -> Iterator[tupl
     def is_closed(action: Term, around: tuple[Bound, ...]) -> bool:
         if any(bound.domain and variables_in(bound.domain, definitions) for bound in around):
             return False  # fairness ranges over the set's first value, but Next over its present one
+        if is_existential(action) and not is_listed(action, around):
+            bounds, body = open_bind(bound_patterns(action))
+            return is_closed(body, (*around, *bounds))
         # PlusCal writes WF_vars(pc[self] # "ncs" /\ p(self)).  A guard adds no steps.
         steps = [part for part in conjuncts(action) if mentions_next(part, definitions)]
         return is_listed(action, around) or (len(steps) == 1 and is_listed(steps[0], around))
