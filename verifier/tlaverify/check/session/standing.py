@@ -27,11 +27,14 @@ class Stated(Struct, frozen=True):
 
 
 class Standing:
-    """Proves cited theorems when it is asked about them, and remembers the results."""
+    """Proves cited theorems when it is asked about them, and remembers the results.
 
-    def __init__(self, project: Project, options: Options, pool: WorkerPool) -> None:
+    fail_fast  whether the first open step settles a theorem's state.  A later one may be refuted.
+    """
+
+    def __init__(self, project: Project, options: Options, pool: WorkerPool, fail_fast: bool = False) -> None:
         self._project: Final = project
-        self._options: Final = replace(options, refuter=REFUTER, parts=False, fail_fast=False)
+        self._options: Final = replace(options, refuter=REFUTER, parts=False, fail_fast=fail_fast)
         self._pool: Final = pool
         self._states: Final[dict[tuple[str, str], str]] = {}
         self._citations: Final = CitationAudit()
@@ -40,6 +43,7 @@ class Standing:
         """The unproved theorems that these obligations of ``module`` depend on, with their states.
 
         A proved theorem that depends on an unproved one has the state of that dependency.
+        Raises KeyboardInterrupt.
         """
         cited = dict.fromkeys(c for o in obligations for c in o.rests_on if c.kind == "theorem")
         stated = {c: self._stated(module, c.place) for c in cited}
@@ -69,7 +73,10 @@ class Standing:
         own = replace(module, theorems=(SelectedTheorem(theorem, obligations, ()),), cited=(), whole=False)
         project = add_cited(Project((own,)))
         list_assumed([*project.cited, *project.modules], self._citations)
-        (run,) = run_project(project, self._options, self._pool).theorems
+        checked = run_project(project, self._options, self._pool, wants_notes=False)
+        if checked.interrupted:  # that says nothing about the theorem, and the caller must stop, too
+            raise KeyboardInterrupt
+        (run,) = checked.theorems
         if run.verdict == "conditional":
             states = [fact.state for fact in run.dependencies.open]
             return "refuted" if "refuted" in states else states[0]

@@ -23,6 +23,8 @@ NOT_REACHED: Final = "not reached"
 """The reason of a cell that no solver had tried when the run was interrupted."""
 NOT_TRIED: Final = "not tried"
 """The reason of a cell whose proof was skipped: another has a counterexample, or the user chose others."""
+NOT_FINITE: Final = "a set is not known to be finite; add this to the invariant: "
+"""Begins a part of an open cell.  The formula follows."""
 
 
 class CellStatus(Enum):
@@ -166,7 +168,7 @@ class CheckedCandidate(Struct, frozen=True):
     added_types  the name of the row with the types that it lacks; empty if there is none.
     untyped      the variables that have no type.
     step_only    whether the initial predicate only restates it.
-    narrower_types  the text of a lemma about types that makes it inductive; empty if none is known.
+    narrower_types  the text of a lemma about types that excludes its counterexamples; empty if none is known.
     """
 
     title: str
