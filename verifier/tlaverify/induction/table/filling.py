@@ -231,15 +231,23 @@ class Filling(Struct, dict=True, kw_only=True):
         return is_open or bool(cells.fixed.find_steps(keys, self.types.loose))
 
     def _refute_within_shapes(self) -> bool:
-        """Whether a cell fails only for the shapes of the deferred types.  Proving those would not help."""
-        cells = self.cells
-        keys = [key for key in cells.table.list_open() if key.conjunct != cells.candidate.added]
-        steps = cells.fixed.find_steps(keys, self.types.guessed_shapes)
-        for meaning in (decision.meaning for decision in steps.values() if decision.meaning):
-            self.left_types = [f for f in self.types.guessed.values() if truth(f, meaning) is not True]
-            break
-        cells.fixed.accept(steps)
-        return bool(steps)
+        """Whether a cell fails for the shapes of the missing types.  Then proving those would not help."""
+        types = self.types
+        added = self.cells.candidate.added
+        fixed = self.cells.fixed
+        keys = [key for key in self.cells.table.list_open() if key.conjunct != added]
+        if added:
+            fixed = replace(fixed, invariant={**fixed.invariant, added: conjunction(types.shapes)})
+        steps = fixed.find_steps(keys, types.guessed_shapes)
+        meaning = next((decision.meaning for decision in steps.values()), None)
+        if meaning is None:
+            return False
+        likely = (*types.narrow, *types.guessed.values())
+        self.left_types = [formula for formula in likely if truth(formula, meaning) is not True]
+        if added and types.shapes != types.narrow:
+            self.change_types(types.shapes)
+        self.cells.fixed.accept(steps)
+        return True
 
     def prepare_proof(self) -> None:
         """Join the easy cells of each column, and drop what the lemmas of the hard ones do not need."""
