@@ -35,7 +35,8 @@ def test_the_general_engine_joins_labels(run_verify: Callable[[str], Finished], 
 def test_one_lemma_for_several_labels(loaded: str, tmp_path: Path) -> None:
     (tmp_path / "Lock.tla").write_text(MODULE, encoding="utf-8")
     done = subprocess.run(
-        [loaded, "infer", "Lock.tla", "--property", "Alone", "--json", "--report", "page.html", *ONLY_LEARNER],
+        [loaded, "infer", "Lock.tla", "--property", "Alone", "--json", "--report", "page.html",
+         *ONLY_LEARNER],
         cwd=tmp_path, capture_output=True, text=True, check=False,
     )  # fmt: skip
     assert done.returncode == 0, done.stderr
