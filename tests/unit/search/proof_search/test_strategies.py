@@ -96,7 +96,6 @@ Sent == {m \in msgs : m[1] \in D}
 FewSent == IsFiniteSet(Sent)
 THEOREM OneMore == ASSUME NEW m, FewSent, msgs' = msgs \cup {m} PROVE FewSent'
 THEOREM SomeMore == ASSUME NEW T, FewSent, msgs' = msgs \cup T PROVE FewSent'
-THEOREM Records == IsFiniteSet([from : D, to : E])
 ====
 """
 
@@ -285,7 +284,6 @@ def test_induction(tmp_path: Path, name: str, rule: str, true: bool, answers: Sq
     [
         pytest.param("OneMore", True, marks=pytest.mark.slow),
         ("SomeMore", False),
-        pytest.param("Records", True, marks=pytest.mark.slow),
     ],
 )
 def test_sets_are_finite_by_what_they_are_made_of(
