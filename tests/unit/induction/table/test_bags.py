@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_edits import edit_module
 
 pytestmark = pytest.mark.mostly_slow(3)
 
@@ -136,3 +137,11 @@ def test_a_core_keeps_what_the_guessed_types_make_true(ask: Ask) -> None:
     found = ask("Journal.tla -p Listed -p Natural")
     assert found["exit"] == 0 and "Types" not in list_rows(found)
     assert found["cells"]["Natural/Skip"]["premises"] == ["Listed", "Natural"]
+
+
+@pytest.mark.parametrize("predicate", ["TRUE", r'read \in {"off"}', r"read \in BOOLEAN"])
+def test_no_counterexample_leaves_the_shape_of_a_deferred_type(ask: Ask, predicate: str) -> None:
+    """``Ended`` looks like a type, but it is false from the start."""
+    edit_module("Journal.tla", r"Natural == read \in Nat", f"Ended == {predicate}")
+    edit_module("Journal.tla", r"m.at \in Nat", r"m.at \in Int")
+    assert ask("Journal.tla -p Sent --budget 0.2")["exit"] == 0

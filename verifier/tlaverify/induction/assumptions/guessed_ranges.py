@@ -38,12 +38,17 @@ def loosen(type_: Term, definitions: Definitions) -> Term:
     return type_ if is_builtin(head, "BOOLEAN") else builtin("\\cup", type_, _FOREIGN)
 
 
-def pin_unread(system: TransitionSystem, conjunct: Term, action: Term) -> dict[Symbol, Term]:
-    """For each variable that cannot decide whether the action breaks the conjunct, that it is as in Init."""
+def find_deciding(system: TransitionSystem, conjunct: Term, action: Term) -> set[Symbol]:
+    """The variables that may decide whether the action breaks the conjunct."""
     dependencies = get_dependencies(system)
     own = system.find_variables(conjunct)
     changed = own & dependencies.assigned[action]
-    read = own.union(dependencies.guards[action], *map(dependencies.find_sources, changed))
+    return own.union(dependencies.guards[action], *map(dependencies.find_sources, changed))
+
+
+def pin_unread(system: TransitionSystem, conjunct: Term, action: Term) -> dict[Symbol, Term]:
+    """For each variable that cannot decide whether the action breaks the conjunct, that it is as in Init."""
+    read = find_deciding(system, conjunct, action)
     pinned: dict[Symbol, Term] = {}
     for part in unfold_conjuncts(system.init, system.definitions):
         if is_builtin(part, "="):

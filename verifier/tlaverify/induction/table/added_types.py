@@ -4,7 +4,7 @@ Narrow types, such as ``n \\in {0, 1}``, give small circuits, and counterexample
 But they work as lemmas, so an answer rests only on their shapes, such as ``n \\in Int``.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import chain, islice
 
@@ -14,7 +14,7 @@ from tlaverify.induction.assumptions.annotations import list_strings
 from tlaverify.induction.assumptions.guessed_ranges import loosen
 from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.finite.decider import CellDecider
-from tlaverify.induction.graph.cells import WHOLE, CellKey
+from tlaverify.induction.graph.cells import INIT, WHOLE, CellKey
 from tlaverify.induction.problem.formulas import unfold_conjuncts
 from tlaverify.induction.problem.fresh_names import pick_unused_name
 from tlaverify.induction.problem.types import read_stated_type
@@ -101,8 +101,16 @@ class MissingTypes(Struct, dict=True):
             return {}
         guesses = {v: self._candidates.list_formulas(v, is_tested=False) for v in self._untyped}
         likely = {v: formula for v, formulas in guesses.items() for formula in islice(formulas, 1)}
+        # Any predicate of the module may have been the source, also one that is no invariant.
+        while false := self._list_false_initially(likely):
+            likely = {v: f for v in likely for f in (islice(guesses[v], 1) if v in false else [likely[v]])}
         read = self.decider.system.find_variables(self.candidate)
         return {v: f for v, f in likely.items() if v not in read or self._uses(f, "UNION", "RECSET", "Seq")}
+
+    def _list_false_initially(self, types: Mapping[Symbol, Term]) -> list[Symbol]:
+        keys = {variable: CellKey(variable.name, INIT) for variable in types}
+        found = self.decider.decide({v.name: f for v, f in types.items()}, [*keys.values()], is_brief=True)
+        return [v for v, key in keys.items() if key in found and found[key].meaning is not None]
 
     @cached_property
     def lacks_bag(self) -> bool:

@@ -6,8 +6,9 @@ from typing import Final
 
 from msgspec import Struct, field
 
+from tlaverify.explain.counterexample.finite_search import interpretation_of
 from tlaverify.explain.refute import Refutation
-from tlaverify.induction.assumptions.guessed_ranges import pin_unread
+from tlaverify.induction.assumptions.guessed_ranges import find_deciding, pin_unread
 from tlaverify.induction.assumptions.shapes import list_typed
 from tlaverify.induction.finite.cells import ConfirmedStep, FiniteAnswer, FiniteResult
 from tlaverify.induction.finite.constants import FixedConstants, choose_constants, list_threshold_instances
@@ -21,6 +22,7 @@ from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bind, Symbol, Term
+from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.models.systems.system import TransitionSystem
 
 _TINY_SHARE: Final = 0.04
@@ -138,9 +140,20 @@ class FixedCells(Struct, dict=True):
     def refine(self, key: CellKey, premises: Sequence[str], scopes: Scopes) -> Sequence[str]:
         """Look for a counterexample with any constants.  Returns the premises that exclude spurious ones."""
         premises, refutation = self.search.refine(key, premises, scopes)
-        if refutation is not None:
+        if refutation is not None and self._has_guessed_types(key, refutation):
             self._refute(key, refutation)
         return premises
+
+    def _has_guessed_types(self, key: CellKey, refutation: Refutation) -> bool:
+        """If not, the table may exclude the counterexample once it has added those types."""
+        system = self.decider.system
+        action = dict(enumerate(system.actions, 1)).get(key.column)
+        if action is None or not self.decider.guessed:
+            return True
+        read = find_deciding(system, self.invariant[key.conjunct], action.closed)
+        found = refutation.counterexample
+        meaning = replace(interpretation_of(found, self.search.build_obligation(key, ())), apart=True)
+        return all(truth(f, meaning) is True for v, f in self.decider.guessed.items() if v in read)
 
     def find_implying(self, name: str, others: Sequence[str]) -> Sequence[str]:
         """Those of the others that imply the conjunct in one state; all if undecided, and none if refuted."""
