@@ -112,11 +112,21 @@ def explain_project(
                 findings.settled(obligation, result, None if result.proved else explainer.claim(obligation))
                 continue
             findings.failed(obligation)
+            early = Explanation(obligation, result, missing=explainer.get_missing(obligation))
+            if early.missing is not None and early.lacks_only_definitions:
+                explanations.append(early)
+                findings.citation(early.missing)
+                findings.refuted(early)
+                findings.explained(early)
+                continue
             findings.status("checking the premises of the cited lemmas")
             if premises := explainer.premises(obligation) if isinstance(result.verdict, Unknown) else None:
                 findings.citation(premises)
             findings.status("trying the nearest citations")
-            if quick := explainer.quickly(obligation, result) if quick_citations or premises else None:
+            quick = early.missing or (
+                explainer.quickly(obligation, result) if quick_citations or premises else None
+            )
+            if quick:
                 findings.citation(quick)
             findings.status("looking for a counterexample")
             explanations.append(

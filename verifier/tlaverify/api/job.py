@@ -17,7 +17,7 @@ from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
-lazy from tlaverify.check.session.modules.workspace import Workspace
+lazy from tlaverify.check.session.modules.workspace import Workspace, get_kept_readings
 
 
 class ModuleText(Struct, frozen=True):
@@ -60,9 +60,9 @@ class Job(Struct, frozen=True):
             raise KeyboardInterrupt
 
     def workspace(self, module: Module) -> tuple[Path, Workspace]:
-        """Return the module's path, and a workspace with all texts."""
+        """The module's path, and a workspace with all texts and with what earlier calls have read."""
         texts = (given for given in (*self.texts, module) if isinstance(given, ModuleText))
-        workspace = Workspace((Path(given.path), given.text) for given in texts)
+        workspace = Workspace(((Path(given.path), given.text) for given in texts), get_kept_readings())
         return Path(module.path if isinstance(module, ModuleText) else module), workspace
 
     def project(self, module: Module, selector: str) -> Project:

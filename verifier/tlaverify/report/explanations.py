@@ -35,7 +35,7 @@ def found_lines(one: Explanation, width: int) -> list[str]:
     if not isinstance(one.result.verdict, (Unknown, Error)):
         return []
     none = "no counterexample was found in small scopes (which proves nothing)"
-    return [f"unknown: {one.result.verdict.reason}", none]
+    return [f"unknown: {one.result.verdict.reason}", *([] if one.lacks_only_definitions else [none])]
 
 
 def advice_lines(one: Explanation, width: int, hinted: bool = False) -> list[str]:

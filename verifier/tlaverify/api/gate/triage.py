@@ -21,11 +21,11 @@ from tlaverify.check.session.selection.project import Project
 from tlaverify.check.session.usage import usage_problems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.structs import replace
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.language.semantics.meaning import obligation_digest
 from tlaverify.obligations.step_outline import theorem_id
 from tlaverify.solvers.schedule.job import Goal
+from tlaverify.solvers.schedule.portfolio import first_passes
 from tlaverify.solvers.schedule.result import Result, result_for
 lazy from tlaverify.api import diagnosis as table
 
@@ -67,13 +67,13 @@ def triage_changes(
 ) -> Triage:
     """``folder`` has the ledgers, and ``on_false`` gets each trace at once.  Raises KeyboardInterrupt."""
     options = job.options
-    if options.portfolio != "default" or "z3" not in options.solvers or options.encodings is not None:
-        return Triage()  # the user may have excluded the first passes
+    if (quick := first_passes(options)) is None:
+        return Triage()
     listed = {own for m in project.modules if m.info for own in find_proved_lines(m.info, ledgers)}
     if not (changed := _list_changed(project.obligations, ledgers, listed)):
         return Triage()
     with usage_problems(), Prover(options) as prover:
-        results = _try_first_passes(changed, prover)
+        results = {changed[n].id: r for n, r in prover.results(map(Goal, changed), quick) if r.proved}
         if not (suspects := [o for o in changed if o.id not in results]):
             return Triage(results)
         # The table is asked as if the suspects had failed.
@@ -97,12 +97,6 @@ def _list_changed(
     ids = Counter(o.id for o in obligations)  # results go by id, which two modules of one name may share
     changed = [o for o in own if ids[o.id] == 1 and obligation_digest(o) not in listed]
     return changed if len(changed) >= _FEW else []
-
-
-def _try_first_passes(changed: Sequence[Obligation], prover: Prover) -> dict[str, Result]:
-    """The results of the obligations that they prove, by id."""
-    quick = replace(prover.options, portfolio="first", refuter="", parts=False)
-    return {changed[n].id: r for n, r in prover.results(map(Goal, changed), quick) if r.proved}
 
 
 def _try_all_passes(suspects: Iterable[Obligation], prover: Prover) -> dict[str, Result]:

@@ -1,4 +1,4 @@
-"""Answer one call of a tool.  This runs in the call's own process, and does not import the SDK."""
+"""Answer calls of tools, one at a time.  This runs in a process of its own, and does not import the SDK."""
 
 import _thread
 import json
@@ -7,8 +7,10 @@ import pickle
 import signal
 import sys
 import time
+from collections.abc import Callable, Mapping
+from contextlib import suppress
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, TextIO
 
 from tlaverify import api
 from tlaverify.api.job import Module
@@ -18,11 +20,12 @@ from tlaverify.check.session.internal import internal_error
 from tlaverify.check.session.selection.find_modules import find_modules
 from tlaverify.check.session.selection.folders import Folders
 from tlaverify.check.session.usage import UsageProblem
-from tlaverify.frontends.mcp.request import CallCache, ServedFolder, ToolCall
+from tlaverify.frontends.mcp.request import KEEP, CallCache, ServedFolder, ToolCall
 from tlaverify.kernel.confinement import confine, is_below
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.garbage import rarely_collected
+from tlaverify.kernel.memory import resident
 from tlaverify.kernel.structs import replace
 from tlaverify.models.states.tlc.record import ModelRecord
 from tlaverify.report.document import Document, unanswered_document
@@ -45,37 +48,53 @@ _NOTICE_SECONDS: Final = 4.0
 
 An interrupt loses a partial result that is being written, which can take seconds on a busy machine.
 """
+_MAX_KEPT_MIB: Final = 1024
+"""A larger process ends after its call, so that an idle server does not hold the memory of a search."""
 
 
 def serve() -> None:
-    """Read a pickled ``ToolCall`` with the documents of the cache, and write lines of JSON.
+    """For each call, read a pickled ``ToolCall`` with the documents of the cache, and write lines of JSON.
 
     A string reports progress, a pair is a new entry of the cache, and the last line is the answer.
-    Another byte on standard input asks for a partial result.  The end of the input ends all work at once.
+    The byte ``STOP`` asks for a partial result.  After the answer, ``KEEP`` announces further calls.
+    The end of the input ends all work at once.
     """
     call, remembered = pickle.load(sys.stdin.buffer)
-    token, replies = api.Cancellation(), os.fdopen(os.dup(1), "w", encoding="utf-8", buffering=1)
+    replies = os.fdopen(os.dup(1), "w", encoding="utf-8", buffering=1)
     os.dup2(2, 1)
-    signal.signal(signal.SIGINT, signal.default_int_handler)
     more_recursion()
-    os.chdir(call.folders[0].path)
+    os.chdir(call.folders[0].path)  # all calls of a server have the same folders
     confine([folder.path for folder in call.folders])
+    with rarely_collected(), suppress(EOFError):
+        _serve_call(call, remembered, replies)
+        while (resident(os.getpid()) or 0) < _MAX_KEPT_MIB:
+            _serve_call(*pickle.load(sys.stdin.buffer), replies=replies)
+
+
+def _serve_call(call: ToolCall, remembered: Mapping[str, str], replies: TextIO) -> None:
+    """Returns when the server has said that it keeps this process."""
+    token, watching = api.Cancellation(), _thread.allocate_lock()
+    signal.signal(signal.SIGINT, signal.default_int_handler)
 
     def send(message: object) -> None:
         replies.write(json.dumps(message) + "\n")
 
-    # ``threading`` does not count this thread, which holds no lock.  So the workers are still forked.
-    _thread.start_new_thread(_watch, (token,))
+    # ``threading`` does not count this thread, so the workers are still forked.  They need no lock of it.
+    watching.acquire()
+    _thread.start_new_thread(_watch, (token, watching.release))
     send("started")  # the server sends nothing more before this, so the buffer of the input is empty
     cache = CallCache(remembered, lambda key, text: send([key, text]))
-    with rarely_collected():
-        document = _run_call(call, api.Job(on_progress=send, token=token, cache=cache))
+    document = _run_call(call, api.Job(on_progress=send, token=token, cache=cache))
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     send(document.as_object())
+    watching.acquire()
 
 
-def _watch(token: api.Cancellation) -> None:
-    if os.read(0, 1):
+def _watch(token: api.Cancellation, on_kept: Callable[[], None]) -> None:
+    if (byte := os.read(0, 1)) == KEEP:
+        on_kept()
+        return
+    if byte:
         token.cancel()
         time.sleep(_NOTICE_SECONDS)
         _thread.interrupt_main()
@@ -128,7 +147,7 @@ def _locate_path(text: str, call: ToolCall) -> tuple[Path, ServedFolder]:
 def _run_tool(
     schema: str, module: Module, job: api.Job, folder: ServedFolder, given: dict[str, Any]
 ) -> Document:
-    """Each call starts a new process, so a tool imports only its own document."""
+    """A tool imports only its own document, because its call may be the first of the process."""
     match schema:
         case "check":
             given |= {"max_states": folder.max_states, "skip_models": folder.skip_models}

@@ -11,6 +11,9 @@ from msgspec import Struct
 
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
+STOP: Final = b"\n"
+KEEP: Final = b"+"
+"""The bytes that may follow a call: for a partial result, and to wait for another call."""
 _MAX_CHARACTERS: Final = 20_000_000
 """Each call gets a copy of all documents.  This is enough for about 30,000 obligations."""
 

@@ -3,7 +3,8 @@
 import inspect
 import json
 import math
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from contextlib import asynccontextmanager
 from functools import partial
 from itertools import count
 from typing import Annotated, Any, Final, Literal
@@ -19,8 +20,8 @@ from pydantic import Field, create_model
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import version
 from tlaverify.frontends.mcp.answers import MAX_SECONDS, for_assistant, name_tool
-from tlaverify.frontends.mcp.process import run_call
-from tlaverify.frontends.mcp.request import ServedFolder, ServerMemory, ToolCall
+from tlaverify.frontends.mcp.process import CallProcesses
+from tlaverify.frontends.mcp.request import ServedFolder, ToolCall
 from tlaverify.report.document import unanswered_document
 from tlaverify.report.schemas import read_schema
 
@@ -174,7 +175,15 @@ _ARGUMENTS: Final[dict[str, type[_Arguments]]] = {
 
 def make_server(folders: Sequence[ServedFolder], jobs: int | None) -> MCPServer:
     """A server whose tools read below ``folders``, each call with ``jobs`` workers."""
-    running, memory = anyio.Semaphore(_MAX_CALLS), ServerMemory()
+    running = anyio.Semaphore(_MAX_CALLS)
+    processes = CallProcesses()
+
+    @asynccontextmanager
+    async def end_processes(_: MCPServer) -> AsyncIterator[None]:
+        try:
+            yield
+        finally:
+            await processes.close()
 
     async def answer(
         schema: str, context: Context, time_limit: float, verbose: bool, **arguments: Any
@@ -191,7 +200,7 @@ def make_server(folders: Sequence[ServedFolder], jobs: int | None) -> MCPServer:
         with anyio.CancelScope(deadline=deadline) as waiting:
             async with running:
                 waiting.deadline = math.inf
-                document = await run_call(call, deadline - anyio.current_time(), report, memory)
+                document = await processes.run_call(call, deadline - anyio.current_time(), report)
         document = for_assistant(document, call, verbose, time_limit)
         content = TextContent(type="text", text=json.dumps(document, separators=(",", ":")))
         return CallToolResult(
@@ -202,7 +211,12 @@ def make_server(folders: Sequence[ServedFolder], jobs: int | None) -> MCPServer:
     served = ", ".join(str(folder.path) for folder in folders)
     instructions = f"{' '.join(_INSTRUCTIONS.split())} The tools only read files under: {served}"
     server = MCPServer(
-        "tlaverify", instructions=instructions, version=version(), tools=tools, log_level="WARNING"
+        "tlaverify",
+        instructions=instructions,
+        version=version(),
+        tools=tools,
+        log_level="WARNING",
+        lifespan=end_processes,
     )
 
     @server.resource("tlaverify://schemas/{tool}", mime_type="application/json")

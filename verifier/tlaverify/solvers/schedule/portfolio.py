@@ -138,6 +138,13 @@ def probing(options: Options) -> Options:
     return probe
 
 
+def first_passes(options: Options) -> Options | None:
+    """``options`` with only the first passes of the default portfolio; None if the user excludes them."""
+    if options.portfolio != "default" or "z3" not in options.solvers or options.encodings is not None:
+        return None
+    return replace(options, portfolio="first", refuter="", parts=False)
+
+
 def drivers_of(portfolio: Portfolio) -> dict[str, Driver]:
     """The drivers of all passes, by name.  Raises DriverError."""
     return {p.solver: load_driver(p.solver) for p in portfolio.passes if p.kind == "smt"}

@@ -125,22 +125,30 @@ def warnings_of_all(program: Program) -> tuple[Diagnostic, ...]:
 
 
 def take_snapshot(
-    path: Path, roots: Sequence[Path], known: KnownModules, files: Files, before: Snapshot | None = None
+    path: Path,
+    roots: Sequence[Path],
+    known: KnownModules,
+    files: Files,
+    before: Snapshot | None = None,
+    *,
+    stored: Snapshot | None = None,
 ) -> Snapshot:
     """The module in ``path``, read from ``files``.
 
     known   the modules that have been read already; new ones are added to it.
     before  an earlier snapshot of the module; theorems that are not affected by changes are taken from it.
+    stored  another one, which is used only if no file has changed.
     """
     try:
         with uncollected():
             program = deeply(lambda: load_module(path, roots, known, files, refused=True))
+            for same in (before, stored):
+                if same is not None and same.program is not None and same.program.main is program.main:
+                    return same
             contexts = proof_contexts(program.main)
     except DiagnosticError as error:
         return Snapshot(path, refused=error.diagnostics)
     if before is not None and before.program is not None:
-        if before.program.main is program.main:
-            return before
         kept = unchanged_theorems(before.program, program)
     else:
         kept = frozenset()

@@ -1,6 +1,7 @@
 """The modules of a session as they change.  This is the only part of a session with mutable state."""
 
 import os
+import threading
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Final
@@ -16,6 +17,39 @@ from tlaverify.language.syntax.source import source_of
 from tlaverify.models.states.tlc.project import include_folders
 from tlaverify.obligations.outline import StepOutline, outline_of_text
 
+type _Key = tuple[str, Path, tuple[Path, ...]]
+"""A module's real path, the path that its places show, and the folders for other modules."""
+
+_MAX_KEPT: Final = 64
+"""The files that a thread keeps for later workspaces.  A large one takes 100 MB with its obligations."""
+
+
+class Readings:
+    """What workspaces have read.  Each use first compares all files of the module with their old contents.
+
+    is_busy  whether a module is being read.  After Ctrl-C, that goes on in another thread.
+    """
+
+    def __init__(self) -> None:
+        self.loaded: Final = KnownModules()
+        self.snapshots: Final[dict[_Key, Snapshot]] = {}
+        self.is_busy = False
+
+
+class _Kept(threading.local):
+    readings: Readings | None = None
+
+
+_KEPT: Final = _Kept()
+
+
+def get_kept_readings() -> Readings:
+    """The readings that the calls of this thread share."""
+    kept = _KEPT.readings
+    if kept is None or kept.is_busy or len(kept.loaded.files) > _MAX_KEPT:
+        kept = _KEPT.readings = Readings()
+    return kept
+
 
 class Workspace:
     """Module files, with the unsaved texts of an editor in place of the saved ones.
@@ -23,12 +57,15 @@ class Workspace:
     A module is read again only if it or one of its dependencies has changed.  Obligations that a change does
     not affect are taken from the previous snapshot.  Only one thread at a time may use a workspace; snapshots
     are safe to share.
+
+    readings  those of other workspaces of this thread, which may have other texts.
     """
 
-    def __init__(self, texts: Iterable[tuple[Path, str]] = ()) -> None:
-        self._loaded: Final = KnownModules()
+    def __init__(self, texts: Iterable[tuple[Path, str]] = (), readings: Readings | None = None) -> None:
+        self._readings: Final = readings or Readings()
+        self._loaded: Final = self._readings.loaded
         self._texts: Final = {os.path.realpath(path): text for path, text in texts}
-        self._last: Final[dict[tuple[str, tuple[Path, ...]], Snapshot]] = {}
+        self._last: Final[dict[_Key, Snapshot]] = {}
 
     def change(self, path: Path, text: str | None, roots: Sequence[Path] = ()) -> Snapshot:
         """Set the text of the module in ``path`` and return a new snapshot; None: use the saved text (again).
@@ -73,10 +110,15 @@ class Workspace:
             roots = (*roots, *(folder for folder in include_folders(path) if folder not in roots))
         except DiagnosticError as error:
             return Snapshot(path, refused=error.diagnostics)
-        key = os.path.realpath(path), tuple(roots)
-        snapshot = take_snapshot(path, roots, self._loaded, Files(self._texts), self._last.get(key))
+        key = os.path.realpath(path), path, tuple(roots)
+        stored = self._readings.snapshots.get(key)
+        self._readings.is_busy = True
+        snapshot = take_snapshot(
+            path, roots, self._loaded, Files(self._texts), self._last.get(key), stored=stored
+        )
+        self._readings.is_busy = False
         if snapshot.program is not None:
-            self._last[key] = snapshot
+            self._last[key] = self._readings.snapshots[key] = snapshot
         return snapshot
 
     def forget(self, path: Path) -> None:
@@ -84,3 +126,4 @@ class Workspace:
         self._texts.pop(os.path.realpath(path), None)
         for key in [k for k in self._last if k[0] == os.path.realpath(path)]:
             del self._last[key]
+            self._readings.snapshots.pop(key, None)

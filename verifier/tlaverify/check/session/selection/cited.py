@@ -29,6 +29,7 @@ from tlaverify.check.session.selection.project import (
     open_project,
 )
 from tlaverify.check.session.selection.proof_files import ProofFiles, is_meant_for
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited, Obligation, Place
 from tlaverify.kernel.structs import replace
@@ -140,8 +141,13 @@ class _Citations:
             for path, m in self._modules.items()
         }
         selected = [self._real(m.path) for m in self._project.modules]
+        errors = (error for path in selected for error in _list_errors(modules[path]))
         return replace(
             self._project,
+            diagnostics=(
+                *self._project.diagnostics,
+                *(e for e in errors if e not in self._project.diagnostics),
+            ),
             modules=tuple(modules[path] for path in selected),
             cited=(*self._project.cited, *(m for path, m in modules.items() if path not in selected)),
         )
@@ -257,6 +263,13 @@ class _Citations:
         if self._verdicts is None:
             return SelectedTheorem(outline, obligations, ())
         return _remembered(outline, obligations, self._verdicts(module.path, obligations))
+
+
+def _list_errors(module: SelectedModule) -> Iterator[Diagnostic]:
+    """The errors in the proofs of the cited theorems, which were not read with the selected ones."""
+    cited = {theorem.outline.id for theorem in module.cited}
+    theorems = module.snapshot.theorems.values() if module.snapshot else ()
+    return (error for theorem in theorems if theorem.id in cited for error in theorem.diagnostics)
 
 
 def _link_obligation(stated: StepOutline, place: Place, proved: StepOutline) -> Obligation:

@@ -22,6 +22,7 @@ from tlaverify.check.session.selection.selectors import (
     PathSelector,
     innermost,
     matching,
+    may_match,
     parse_keywords,
     parse_selector,
     select,
@@ -287,6 +288,13 @@ def open_files(
     return Project(modules, is_partial, tuple(opener.diagnostics), unmatched, workspace=opener.workspace)
 
 
+def _may_select(file: ModuleFile, theorem: StepOutline) -> bool:
+    """Whether the selectors may choose one of the theorem's obligations.  A USE may break later proofs."""
+    if file.whole or theorem.keyword == "USE":
+        return True
+    return any(may_match(selector, theorem) for selector in file.selectors)
+
+
 class _Opener(Struct):
     """Opens one module file after the other.  The first four fields are the arguments of ``open_files``.
 
@@ -310,7 +318,8 @@ class _Opener(Struct):
         names = [name for theorem in module.theorems for name in theorem.ids]
         chosen = self._choose_obligations(file, module.outlines, names)
         theorems = tuple(t.restrict(chosen) for t in module.theorems if not chosen.isdisjoint(t.ids))
-        return replace(module, theorems=theorems, roots=tuple(file.roots), whole=len(chosen) == len(names))
+        whole = len(chosen) == len(names) and len(module.theorems) == len(module.outlines)
+        return replace(module, theorems=theorems, roots=tuple(file.roots), whole=whole)
 
     def _restore_module(self, file: ModuleFile, record: ModuleRecord) -> SelectedModule:
         # The run reports these, unless it examines the premises again.
@@ -333,12 +342,14 @@ class _Opener(Struct):
         self.diagnostics += [d for d in judged if d not in self.diagnostics]
 
     def _read(self, file: ModuleFile) -> SelectedModule:
+        """The module with the theorems that the selectors may choose.  The other proofs are not read."""
         unread = SelectedModule(file.path)
         try:
             snapshot = self.workspace().snapshot(file.path, file.roots)
             last = self._unchanged(file, snapshot.program)
             unchanged = last.results
-            changed = [theorem for name, theorem in snapshot.theorems.items() if name not in unchanged]
+            asked = [theorem for theorem in snapshot.theorems.values() if _may_select(file, theorem.outline)]
+            changed = [theorem for theorem in asked if theorem.id not in unchanged]
             made = deeply(lambda: {theorem.id: theorem.obligations for theorem in changed})  # in one thread
             of_proofs = (d for theorem in changed for d in theorem.diagnostics)
             self._report((*snapshot.refused, *of_proofs, *snapshot.warnings))
@@ -348,8 +359,7 @@ class _Opener(Struct):
         if snapshot.program is None:
             return unread
         theorems = tuple(
-            SelectedTheorem(theorem.outline, made.get(name, ()), (), unchanged.get(name, ()))
-            for name, theorem in snapshot.theorems.items()
+            SelectedTheorem(t.outline, made.get(t.id, ()), (), unchanged.get(t.id, ())) for t in asked
         )
         return SelectedModule(
             file.path,

@@ -94,6 +94,16 @@ def matching(selector: IdSelector, theorems: Iterable[StepOutline], obligations:
     return ids
 
 
+def may_match(selector: IdSelector | LineSelector, theorem: StepOutline) -> bool:
+    """Whether the selector may choose a part of the theorem, whatever obligations that has."""
+    if isinstance(selector, LineSelector):
+        return innermost([theorem], selector.line) is not None
+    if "/" in selector.text and selector.pattern:
+        return True
+    step = IdSelector(selector.text.partition("/")[0], selector.within)
+    return bool(matching(selector, [theorem], ()) or matching(step, [theorem], ()))
+
+
 def _is(selector: IdSelector, name: str) -> bool:
     if selector.within and "!" in name and _is(IdSelector(selector.text), name.partition("!")[2]):
         return True

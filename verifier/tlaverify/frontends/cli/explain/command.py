@@ -75,7 +75,7 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
 
 def _diagnose(found: ExplainResult, settings: Settings, console: Console) -> None:
     """Say what the gate would say, if a change has broken the proof."""
-    steps = [explanation.obligation.step.split("!") for explanation in found.explanations]
+    steps = [e.obligation.step.split("!") for e in found.explanations if not e.lacks_only_definitions]
     for module in found.project.modules:
         failing = {theorem for name, theorem, *_ in steps if name == module.name}
         if failing and module.info is not None:
