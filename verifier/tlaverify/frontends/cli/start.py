@@ -7,12 +7,13 @@ from contextlib import suppress
 from itertools import pairwise
 from pathlib import Path
 
-from tlaverify.frontends.cli.guard import run_guarded
-from tlaverify.frontends.cli.modes import MODES, resolve_mode
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.garbage import rarely_collected
+from tlaverify.kernel.imports import defer_imports
 lazy from tlaverify.frontends.cli.config import read_settings
+lazy from tlaverify.frontends.cli.guard import run_guarded
 lazy from tlaverify.frontends.cli.main import dispatch
+lazy from tlaverify.frontends.cli.modes import MODES, resolve_mode
 lazy from tlaverify.frontends.cli.quick import run_quickly
 lazy from tlaverify.kernel.diagnostic import DiagnosticError
 lazy from tlaverify.report.schemas import schema_name
@@ -20,6 +21,7 @@ lazy from tlaverify.report.schemas import schema_name
 
 def main() -> None:
     """Run the command line, and end the process with the exit code."""
+    defer_imports()
     more_recursion()
     _open_streams()
     with rarely_collected():

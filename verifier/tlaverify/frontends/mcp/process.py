@@ -24,6 +24,7 @@ _COMMAND: Final = (
     "-B",
     "-P",
     "-c",
+    "from tlaverify.kernel.imports import defer_imports; defer_imports()\n"
     "from tlaverify.frontends.mcp.calls import serve; serve()",
 )
 _GRACE_SECONDS: Final = 10.0
