@@ -63,11 +63,14 @@ def repair(
         skipped=tuple(skip_models),
     )
     refuted: list[RefutedStep] = []
-    with job.open_prover(replace(job.options, refuter=REFUTER)) as prover:
+    proving = replace(job.options, refuter=REFUTER)
+    caches = job.caches(replace(proving, parts=True))  # those of ``check``
+    with job.open_prover(proving) as prover:
         repairer = Repairer(
             workspace,
             prover,
             options,
+            caches,
             status=job.report,
             texts=texts,
             refute_step=partial(refute_step, ledgers, job),

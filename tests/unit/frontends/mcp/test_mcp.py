@@ -332,3 +332,21 @@ async def test_every_open_cell_is_listed_with_a_step_that_helps(installed, proje
         step = table["next"][0]
         assert step["arguments"]["lemmas"] == ["IsFiniteSet(files)"]
         assert (await call(client, step["tool"], **step["arguments"]))["exit"] == 0
+
+
+@pytest.mark.slow
+async def test_a_process_serves_several_calls_and_is_replaced_if_it_dies(installed, project) -> None:
+    lock = project / "Lock.tla"
+    text = lock.read_text("utf-8")
+    async with serving(installed, project) as client:
+        (server,) = (p for p in psutil.Process().children() if "mcp" in p.cmdline())
+        assert (await call(client, "check", "Safety.tla", selector="Safe"))["exit"] == 0
+        (kept,) = server.children()
+        lock.write_text(text.replace("held' = TRUE", "held' = FALSE"), "utf-8")
+        assert (await call(client, "check", "Safety.tla", selector="Safe"))["exit"] == 10
+        assert server.children() == [kept]
+        lock.write_text(text, "utf-8")
+        kept.kill()
+        assert (await call(client, "check", "Safety.tla", selector="Safe"))["exit"] == 0
+        (kept,) = server.children()
+    assert not psutil.wait_procs([kept], timeout=30)[1]

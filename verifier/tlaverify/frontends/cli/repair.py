@@ -81,7 +81,7 @@ def verify_repair(selectors: Sequence[str], flags: RepairFlags) -> int:
         skipped=settings.skip_models,
     )
     proving = replace(settings.make_options(), fail_fast=False)
-    caches = settings.open_caches(proving, console.diagnostics)
+    caches = settings.open_caches(replace(proving, parts=True), console.diagnostics)  # those of verify check
     results: list[tuple[ModuleRepair, bytes]] = []
     refuted: dict[int, RefutedStep] = {}
 

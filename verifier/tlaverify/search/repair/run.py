@@ -318,8 +318,12 @@ class _ModuleRepairer:
         bench.read(version.text)
         files = ModuleFiles([ModuleFile(bench.path, True, list(bench.roots))])
         project = add_cited(open_files(files, workspace=bench.workspace))
-        bench.list_suspects(version)
-        known = {o.id: bench.get_result(o) for o in project.obligations if not (o.omitted or o.refused)}
+        results = bench.list_results(version)
+        known = {
+            o.id: results[o.id]
+            for o in project.obligations
+            if o.id in results and not (o.omitted or o.refused)
+        }
         run = run_project(project, bench.prover.options, bench.prover.pool, known=lambda o: known.get(o.id))
         if run.interrupted:
             raise KeyboardInterrupt

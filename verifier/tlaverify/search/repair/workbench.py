@@ -118,6 +118,12 @@ class Version(Struct, frozen=True, dict=True):
         return [o for t in self.snapshot.theorems.values() for o in t.obligations if not o.omitted]
 
     @cached_property
+    def digests(self) -> list[str]:
+        """Those of ``obligations``.  A theorem that an edit has not touched keeps its own."""
+        theorems = self.snapshot.theorems.values()
+        return [d for t in theorems for o, d in zip(t.obligations, t.digests, strict=True) if not o.omitted]
+
+    @cached_property
     def omitted(self) -> list[Obligation]:
         return [o for t in self.snapshot.theorems.values() for o in t.obligations if o.omitted]
 
@@ -159,6 +165,8 @@ class Workbench:
         self._full: Final = replace(prover.options, refuter=REFUTER, fail_fast=False, parts=False)
         self._quick: Final = FIRST_PASSES.apply(prover.options)
         self._checker: Final = Checker(prover)
+        self._proofs: Final[dict[str, Result]] = {}
+        """By digest, for the obligations of versions.  Each repair asks for the few others again."""
         self.trials: Final = CellTrials(self._checker, workspace, path, self.roots, status)
 
     def read(self, text: str, changes: Iterable[str] = ()) -> Version:
@@ -182,8 +190,18 @@ class Workbench:
 
     def list_suspects(self, version: Version, step: str = "") -> list[Obligation]:
         """The obligations that the first passes do not prove.  ``step`` selects those of one step."""
-        chosen = [o for o in version.obligations if not step or covers(step, o.step)]
-        return [o for o, proved in zip(chosen, self.prove_quickly(chosen), strict=True) if not proved]
+        pairs = zip(version.obligations, version.digests, strict=True)
+        new = [(o, digest) for o, digest in pairs if o.refused or digest not in self._proofs]
+        chosen = [(o, digest) for o, digest in new if not step or covers(step, o.step)]
+        results = self._check_quickly([o for o, _ in chosen])
+        self._proofs.update((digest, r) for (_, digest), r in zip(chosen, results, strict=True) if r.proved)
+        return [o for (o, _), result in zip(chosen, results, strict=True) if not result.proved]
+
+    def list_results(self, version: Version) -> dict[str, Result]:
+        """The results with the whole portfolio, by id.  Their places may be those of an earlier version."""
+        suspects = {o.id: self.get_result(o) for o in self.list_suspects(version)}
+        pairs = zip(version.obligations, version.digests, strict=True)
+        return {o.id: suspects.get(o.id) or self._proofs[digest] for o, digest in pairs}
 
     def list_failures(self, version: Version) -> list[Obligation]:
         """The obligations that the whole portfolio does not prove."""
@@ -195,16 +213,29 @@ class Workbench:
 
     def prove_quickly(self, obligations: Sequence[Obligation]) -> list[bool]:
         """Whether each obligation is known to be proved, or is proved by the portfolio's first passes."""
-        new = [o for o in obligations if self._checker.recall(o, self._quick) is None and not o.refused]
-        stored = {} if self._stored is None or not new else self._stored.results(self.path, new)
-        for obligation in (o for o in new if o.id in stored):
-            for options in (self._quick, self._full):
-                self._checker.remember(obligation, options, stored[obligation.id])
-        proved = [False] * len(obligations)
-        for index, result in self._checker.stream_results(obligations, self._quick):
+        return [result.proved for result in self._check_quickly(obligations)]
+
+    def _check_quickly(self, obligations: Sequence[Obligation]) -> list[Result]:
+        found: dict[int, Result] = {}
+        for index, obligation in enumerate(obligations):
+            if (stored := self._recall_stored(obligation)) is not None:
+                found[index] = stored
+        left = [index for index in range(len(obligations)) if index not in found]
+        for number, result in self._checker.stream_results([obligations[n] for n in left], self._quick):
             self.status(f"checking {result.step}")
-            proved[index] = result.proved
-        return proved
+            found[left[number]] = result
+        return [found[index] for index in range(len(obligations))]
+
+    def _recall_stored(self, obligation: Obligation) -> Result | None:
+        """A proof from an earlier run.  A failure is passed to the checker, which may know a proof."""
+        if self._stored is None or obligation.refused:
+            return None
+        result = self._stored.results(self.path, [obligation]).get(obligation.id)
+        if result is None or result.proved:
+            return result
+        for options in (self._quick, self._full):
+            self._checker.remember(obligation, options, result)
+        return None
 
     def get_result(self, obligation: Obligation) -> Result:
         """The obligation's result with the whole portfolio."""

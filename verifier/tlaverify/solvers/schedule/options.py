@@ -20,6 +20,7 @@ class Options(Struct, frozen=True):
     jobs        the number of worker processes; None: one for each core.
     budget      factor on the solver budget of every pass; 1.0 keeps the portfolio's figures. Budgets are
                 deterministic counts, not seconds: a slow machine reaches the same verdicts.
+    pass_limit  the nominal seconds to which the budget of a longer pass is cut, before that factor.
     timeout     safety timeout of a single query in wall seconds; None: the default of each pass, which is far
                 above what its budget needs. When it fires, the verdict is ``Unknown("safety timeout ...")``.
     memory      MiB that a worker process may use; beyond it, the verdict is ``Unknown("memory limit ...")``.
@@ -67,3 +68,4 @@ class Options(Struct, frozen=True):
     in_series: bool = False
     shares_context: bool = False
     cluster: str = ""
+    pass_limit: float | None = None

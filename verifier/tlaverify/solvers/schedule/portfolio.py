@@ -121,7 +121,9 @@ def select(portfolio: Portfolio, options: Options) -> Portfolio:
     # Another solver's passes come late, so its true obligations would wait for a search that must fail.
     if next(p.solver for p in portfolio.passes if p.kind == "smt") not in options.solvers:
         kept.sort(key=lambda p: p.kind == "finite")
-    return Portfolio(portfolio.total * factor, tuple(replace(p, budget=p.budget * factor) for p in kept))
+    budgets = (min(p.budget, options.pass_limit or p.budget) * factor for p in kept)
+    passes = tuple(replace(p, budget=budget) for p, budget in zip(kept, budgets, strict=True))
+    return Portfolio(portfolio.total * factor, passes)
 
 
 def probing(options: Options) -> Options:

@@ -34,13 +34,14 @@ from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.run import run_or_raise
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
-_BRIEF: Final = 0.1
-"""The share of a step's budget for its nearest citations, and for all passes once a citation is known.
+_CITATION_SHARE: Final = 0.1
+"""The share of a step's budget for its nearest citations.  More would delay each counterexample."""
+_SHORT_PASS: Final = 0.1
+"""The nominal seconds for each pass once a citation is known.  The short passes thus run as in a check.
 
-In 3,290 obligations of public proofs, these brief passes proved each one that the long ones proved and that
-a citation would have mended.
+Among 3,290 obligations of public proofs, none that a citation would have mended needed a longer pass.
 """
-_CUT_SHORT: Final = "the long passes were not tried, because a citation suffices"
+_CUT_SHORT: Final = "the long passes were cut short, because a citation suffices"
 
 
 class Explanation(Struct, frozen=True):
@@ -105,13 +106,11 @@ class Explainer:
         """The result if the first passes prove the obligation, or if one more citation does."""
         if first is None or not isinstance(first.verdict, Unknown):
             return first if first and first.proved else None
-        trials = Trials(self._options, self._pool, _BRIEF, is_plain=True)
+        trials = Trials(self._options, self._pool, _CITATION_SHARE, is_plain=True)
         if (missing := first_hints([obligation], trials, self._standing).get(obligation.id)) is None:
             return None
-        options = replace(self._options, budget=_BRIEF * self._options.budget)
-        (result,) = run_or_raise(
-            [obligation], replace(options, refuter=REFUTER if missing.facts else ""), pool=self._pool
-        )
+        options = replace(self._options, pass_limit=_SHORT_PASS, refuter=REFUTER if missing.facts else "")
+        (result,) = run_or_raise([obligation], options, pool=self._pool)
         if not isinstance(result.verdict, Unknown):
             return result
         self._missing[obligation.id, obligation.place] = missing
