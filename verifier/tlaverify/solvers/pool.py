@@ -53,7 +53,7 @@ class WorkerJob(Protocol):
     def message(self, worker: int) -> bytes:
         """The message for worker number ``worker``.  Numbers of dead workers are not used again.
 
-        Number 0 stands for an unknown worker: the message must not rely on earlier ones.
+        A negative number stands for a batch, whose messages go to one machine of a cluster together.
         """
 
     def progressed(self, event: object) -> None:

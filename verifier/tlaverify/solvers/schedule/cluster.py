@@ -1,8 +1,8 @@
 """Proving on the workers of a Dask cluster, with the same tasks and the same verdicts as on one machine.
 
-Each obligation is one Dask task that contains all its data.  The worker's machine proves it as a local run
-would (``schedule.node``): in a separate process, with a memory limit and a timeout between progress
-messages.  A dead process is replaced.  Losing a machine costs time but changes no verdict.
+A Dask task is a batch of neighbouring obligations, with all their data.  The worker's machine proves them as
+a local run would (``schedule.node``): in a separate process, with a memory limit and a timeout between
+progress messages.  A dead process is replaced.  Losing a machine costs time but changes no verdict.
 
 Every worker of the cluster is trusted.  It must have the same versions of this program and of the solvers:
 each task names them, and a worker with other versions refuses the task.
@@ -14,9 +14,11 @@ import queue
 import threading
 import time
 import warnings
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import Future, wait
 from functools import partial
+from itertools import count
 from typing import Any, Final
 
 from msgspec import Struct
@@ -24,7 +26,7 @@ from msgspec import Struct
 from tlaverify.kernel.verdict import Cause
 from tlaverify.solvers.pool import WorkerJob
 from tlaverify.solvers.schedule.identity import versions
-from tlaverify.solvers.schedule.node import VersionMismatch, call_here, prove_here
+from tlaverify.solvers.schedule.node import BatchReply, VersionMismatch, call_here, prove_here
 from tlaverify.solvers.schedule.tools import Plan
 
 _CONNECT_SECONDS: Final = 15.0
@@ -35,6 +37,9 @@ _POLL_INTERVAL_S: Final = 0.5
 _TASKS_PER_THREAD: Final = 2
 """Tasks queued for each thread of the cluster, so that no thread is idle."""
 
+_MAX_BATCH: Final = 64
+"""Obligations in one task.  Their definitions are sent once, and take longer to pack than dozens of goals."""
+
 _MAX_REFUSALS: Final = 3
 """A worker of another version refuses its tasks.  Without a limit, a task could return to it for ever."""
 
@@ -44,7 +49,7 @@ class ClusterProblem(ValueError):
 
 
 class _Flight(Struct):
-    job: WorkerJob
+    jobs: Sequence[WorkerJob]
     future: Any
     refusals: int = 0
 
@@ -66,6 +71,11 @@ class ClusterPool:
         self._settings: Final = pickle.dumps(plan)
         self._done: Final[queue.SimpleQueue[Any]] = queue.SimpleQueue()
         self._flights: dict[str, _Flight] = {}
+        self._again: deque[WorkerJob] = deque()
+        self._batch_size = 1
+        self._batch_numbers: Final = count(-1, -1)
+        self._threads = 0
+        self._threads_known_until = 0.0
         self._bereft: float | None = None
         self.restarts = 0
         try:
@@ -94,6 +104,7 @@ class ClusterPool:
         for flight in self._flights.values():
             flight.future.cancel()
         self._flights.clear()
+        self._again.clear()
         self._client.close(timeout=2)
 
     def count_workers(self) -> int:
@@ -134,48 +145,60 @@ class ClusterPool:
         source = iter(jobs)
         exhausted = False
         while True:
-            while not exhausted and len(self._flights) < self._capacity():
-                job = next(source, None)
-                if job is None:
-                    exhausted = True
-                elif not self._send(job):
-                    yield job
-            if not self._flights:
-                if exhausted:
-                    return
-                continue
+            while (self._again or not exhausted) and len(self._flights) < self._capacity():
+                batch = [self._again.popleft() for _ in range(min(self._batch_size, len(self._again)))]
+                while not exhausted and len(batch) < self._batch_size:
+                    job = next(source, None)
+                    exhausted = job is None
+                    batch += filter(None, [job])
+                yield from self._send(batch)
+            if exhausted and not self._flights and not self._again:
+                return
             for ended in self._wait():
                 exhausted = False
                 yield ended
 
     def _capacity(self) -> int:
-        return max(1, _TASKS_PER_THREAD * sum(int(w["nthreads"]) for w in self._workers().values()))
+        """The number of tasks to keep in flight.  Asking the scheduler takes longer than an easy proof."""
+        if time.monotonic() >= self._threads_known_until:
+            self._threads = sum(int(w["nthreads"]) for w in self._workers().values())
+            self._threads_known_until = time.monotonic() + _POLL_INTERVAL_S
+        return max(1, _TASKS_PER_THREAD * self._threads)
 
     def _workers(self) -> dict[str, Any]:
         workers: dict[str, Any] = self._client.scheduler_info(n_workers=-1)["workers"]
         return workers
 
-    def _send(self, job: WorkerJob, refusals: int = 0, only: list[str] | None = None) -> bool:
-        """Send ``job``.  If that is impossible, report the failure to the job and return False."""
-        try:
-            message = job.message(0)
-        except Exception as problem:
-            job.failed(f"{type(problem).__name__}: {problem}")
-            return False
-        future = self._client.submit(
-            prove_here, self._settings, message, versions(), pure=False, workers=only
-        )
-        self._flights[future.key] = _Flight(job, future, refusals)
-        future.add_done_callback(self._done.put)
-        return True
+    def _send(
+        self, jobs: Sequence[WorkerJob], refusals: int = 0, only: list[str] | None = None
+    ) -> Iterator[WorkerJob]:
+        """Send the jobs as one task.  Yields those that cannot be sent, and have failed."""
+        number = next(self._batch_numbers)
+        sent: list[WorkerJob] = []
+        messages: list[bytes] = []
+        for job in jobs:
+            try:
+                messages.append(job.message(number))
+                sent.append(job)
+            except Exception as problem:
+                job.failed(f"{type(problem).__name__}: {problem}")
+                yield job
+        if sent:
+            batch = pickle.dumps(messages)  # Dask would walk through a list
+            future = self._client.submit(
+                prove_here, self._settings, batch, versions(), pure=False, workers=only
+            )
+            self._flights[future.key] = _Flight(sent, future, refusals)
+            future.add_done_callback(self._done.put)
 
     def _wait(self) -> Iterator[WorkerJob]:
-        unwanted = [flight for flight in self._flights.values() if flight.job.cancelled]
+        unwanted = [flight for flight in self._flights.values() if all(job.cancelled for job in flight.jobs)]
         for lost in unwanted:  # a machine may still work on it, but its reply is ignored
             del self._flights[lost.future.key]
             lost.future.cancel()
-            lost.job.died(Cause.NONE, "was stopped")
-            yield lost.job
+            for job in lost.jobs:
+                job.died(Cause.NONE, "was stopped")
+                yield job
         if unwanted:
             return
         try:
@@ -183,32 +206,42 @@ class ClusterPool:
         except queue.Empty:
             yield from self._give_up_lost()
             return
-        flight = self._flights.pop(future.key, None)
-        if flight is None:
-            return
-        self._bereft = None
-        if self._report_outcome(flight):
-            yield flight.job
+        if (flight := self._flights.pop(future.key, None)) is not None:
+            self._bereft = None
+            yield from self._report_outcome(flight)
 
-    def _report_outcome(self, flight: _Flight) -> bool:
-        """Report the outcome to the job.  Returns whether the job has ended."""
-        job, future = flight.job, flight.future
+    def _report_outcome(self, flight: _Flight) -> Iterator[WorkerJob]:
+        """Report the outcome to the jobs, and yield those that have ended."""
+        jobs, future = flight.jobs, flight.future
         if future.status != "finished":
             problem = future.exception() if future.status == "error" else None
             if problem is not None and type(problem).__name__ != "KilledWorker":
-                job.failed(f"on the cluster: {type(problem).__name__}: {problem}")
-                return True
+                yield from _fail(jobs, f"on the cluster: {type(problem).__name__}: {problem}")
+                return
             self.restarts += 1
-            return not (job.died(Cause.NONE, "was lost with its machine") and self._send(job))
-        reply = future.result()
-        if not isinstance(reply, VersionMismatch):
-            job.finished(pickle.loads(reply))
-            return True
-        fit = self._matching_workers(strict=False) if flight.refusals < _MAX_REFUSALS else []
-        if not fit:
-            job.failed(f"the cluster's workers have different versions: {_difference(reply.versions)}")
-            return True
-        return not self._send(job, flight.refusals + 1, fit)
+            self._batch_size = 1  # one of the jobs may be to blame
+            for job in jobs:
+                if job.died(Cause.NONE, "was lost with its machine"):
+                    yield from self._send([job])
+                else:
+                    yield job
+        elif not isinstance(reply := future.result(), VersionMismatch):
+            yield from self._finish(jobs, pickle.loads(reply))
+        elif fit := self._matching_workers(strict=False) if flight.refusals < _MAX_REFUSALS else []:
+            yield from self._send(jobs, flight.refusals + 1, fit)
+        else:
+            yield from _fail(
+                jobs, f"the cluster's workers have different versions: {_difference(reply.versions)}"
+            )
+
+    def _finish(self, jobs: Sequence[WorkerJob], reply: BatchReply) -> Iterator[WorkerJob]:
+        """A worker leaves the rest of a slow batch to others.  After a quick one, the batches grow."""
+        done = len(reply.reports)
+        self._batch_size = done if reply.was_slow else min(max(self._batch_size, 2 * done), _MAX_BATCH)
+        self._again += jobs[done:]
+        for job, report in zip(jobs, reply.reports, strict=False):
+            job.finished(report)
+            yield job
 
     def _is_lost(self) -> bool:
         """Whether the scheduler or all workers have been gone for too long."""
@@ -227,11 +260,13 @@ class ClusterPool:
         """End the jobs in flight if the cluster is lost."""
         if not self._is_lost():
             return
-        for flight in list(self._flights.values()):
-            del self._flights[flight.future.key]
-            while flight.job.died(Cause.NONE, "was lost: the cluster has no worker left"):
+        lost = [*self._again, *(job for flight in self._flights.values() for job in flight.jobs)]
+        self._again.clear()
+        self._flights.clear()
+        for job in lost:
+            while job.died(Cause.NONE, "was lost: the cluster has no worker left"):
                 pass
-            yield flight.job
+            yield job
 
     def _matching_workers(self, strict: bool) -> list[str]:
         """The workers with the versions of this machine.  strict: raise ClusterProblem if any has others."""
@@ -247,6 +282,12 @@ class ClusterPool:
                 what = _difference(reply)
                 raise ClusterProblem(f"the cluster's worker {worker} has different versions: {what}")
         return [worker for worker, reply in replies.items() if reply == own]
+
+
+def _fail(jobs: Sequence[WorkerJob], summary: str) -> Iterator[WorkerJob]:
+    for job in jobs:
+        job.failed(summary)
+        yield job
 
 
 def _difference(reply: object) -> str:

@@ -1,9 +1,10 @@
-"""The function that runs on a cluster's workers: it proves one obligation in a separate process."""
+"""The function that runs on a cluster's workers: it proves a batch of obligations in a separate process."""
 
 import multiprocessing
 import pickle
 import threading
-from collections.abc import Callable
+import time
+from collections.abc import Callable, Sequence
 from typing import Any, Final, cast
 
 from msgspec import Struct
@@ -26,6 +27,18 @@ class VersionMismatch(Struct, frozen=True):
     versions: Versions
 
 
+class BatchReply(Struct, frozen=True):
+    """The reports of the first jobs of a batch.  ``was_slow``: the others were left for that reason."""
+
+    reports: list[object]
+    was_slow: bool
+
+
+_BATCH_SECONDS: Final = 0.5
+"""A batch begins no further job after this time, so that hard obligations do not wait for each other.
+
+It decides only which worker gets a job.
+"""
 _IDLE: Final[dict[bytes, list[Pool]]] = {}
 """Idle pools of one worker process each, by their pickled settings."""
 
@@ -39,30 +52,40 @@ def call_here(expected: Versions, function: Callable[[Any], Any], argument: byte
     return pickle.dumps(function(pickle.loads(argument)))
 
 
-def prove_here(settings: bytes, message: bytes, expected: Versions) -> bytes | VersionMismatch:
-    """Prove the obligation of a Task as a local worker would.  Returns a pickled Report, or Refused.
+def prove_here(settings: bytes, batch: bytes, expected: Versions) -> bytes | VersionMismatch:
+    """Prove the obligations of a batch as a local worker would.  Returns a pickled BatchReply.
 
     settings  the pickled Plan.
-    message   the pickled Task, with all definitions; or a WorkerCall.
+    batch     a pickled list of messages, each a Task or a WorkerCall.  A Task may refer to earlier ones.
     """
     if versions() != expected:
         return VersionMismatch(versions())
-    task = cast(Task | WorkerCall, pickle.loads(message))
     pool = _pool_for(settings)
     try:
-        report = _run(task, pool)
+        reply = _run_batch(pickle.loads(batch), pool)
     except BaseException:
         pool.close()
         raise
     with _LOCK:
         _IDLE.setdefault(settings, []).append(pool)
-    return pickle_message(report)
+    return pickle_message(reply)
 
 
-def _run(task: Task | WorkerCall, pool: Pool) -> object:
+def _run_batch(messages: Sequence[bytes], pool: Pool) -> BatchReply:
+    receiver, sender = Receiver(), Sender()
+    deadline = time.monotonic() + _BATCH_SECONDS
+    reports = []
+    for message in messages:
+        reports.append(_run(pickle.loads(message), pool, receiver, sender))
+        if time.monotonic() > deadline:
+            return BatchReply(reports, was_slow=True)
+    return BatchReply(reports, was_slow=False)
+
+
+def _run(task: Task | WorkerCall, pool: Pool, receiver: Receiver, sender: Sender) -> object:
     if isinstance(task, Task):
-        goal = Goal(Receiver().unpack(task.message), prior=task.prior, tally=task.tally)
-        job = ObligationJob(0, goal, Sender(), task.plan)
+        goal = Goal(receiver.unpack(task.message), prior=task.prior, tally=task.tally)
+        job = ObligationJob(0, goal, sender, task.plan)
         list(pool.run([job]))
         return job.report()
     results: list[object] = []

@@ -73,10 +73,12 @@ class Sender:
     def pack(self, obligation: Obligation, worker: int) -> PackedObligation:
         """``obligation`` as a message for a worker.  The message must be sent, or ``forget`` called.
 
-        Number 0 stands for an unknown worker, which gets a message that is complete by itself.
+        A negative number stands for a batch on a cluster, which is complete when the next one begins.
         Raises RecursionError for terms nested too deeply, or PicklingError.
         """
         stream = self._streams.pop(worker, None)
+        if stream is None and worker < 0:
+            self._streams.clear()
         if stream is None or stream.is_full:
             stream = _Stream()
         try:
@@ -84,8 +86,7 @@ class Sender:
         except RecursionError:
             stream = _Stream()
             packed = deeply(lambda: stream.write(obligation))
-        if worker:
-            self._streams[worker] = stream
+        self._streams[worker] = stream
         return packed
 
     def forget(self, worker: int) -> None:
