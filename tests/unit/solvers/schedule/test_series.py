@@ -4,10 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.kernel.structs import replace
 from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.solvers.schedule.module_cache import TrialCache
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.run import run_or_raise
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
@@ -43,11 +41,11 @@ def test_verdict_and_work_depend_on_neither_earlier_trials_nor_the_cache(tmp_pat
     assert [(r.proved, r.work) for r in first] == [(r.proved, r.work) for r in second]
 
 
-def test_a_model_from_the_common_context_is_sought_again(tmp_path: Path) -> None:
+def test_a_model_from_a_series_is_sought_again(tmp_path: Path) -> None:
     (tmp_path / "Steps.tla").write_text(STEPS, encoding="utf-8")
     program = load_module(tmp_path / "Steps.tla")
     true, false = (theorem.obligations[0] for theorem in obligations_of(program.main, program))
-    options = Options(jobs=1, portfolio="first", trial=True, shares_context=True)
+    options = Options(jobs=1, portfolio="first", trial=True, in_series=True)
     results = run_or_raise([true, false, true], options)
     assert [result.proved for result in results] == [True, False, True]
     assert all(attempt.in_series for attempt in results[0].attempts)
@@ -55,27 +53,14 @@ def test_a_model_from_the_common_context_is_sought_again(tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("is_trial", [False, True])
-def test_only_a_trial_may_give_up_in_the_common_context(tmp_path: Path, is_trial: bool) -> None:
+def test_only_a_trial_may_give_up_in_a_series(tmp_path: Path, is_trial: bool) -> None:
     claim = r"ASSUME NEW P(_), NEW Q(_), NEW c, \A x : P(x) => Q(x) PROVE Q(c)"
     (tmp_path / "Open.tla").write_text(
         f"---- MODULE Open ----\nTHEOREM {claim} OBVIOUS\n====", encoding="utf-8"
     )
     program = load_module(tmp_path / "Open.tla")
     [theorem] = obligations_of(program.main, program)
-    options = Options(jobs=1, portfolio="first", trial=is_trial, shares_context=True, refuter="")
+    options = Options(jobs=1, portfolio="first", trial=is_trial, in_series=True, refuter="")
     [result] = run_or_raise(theorem.obligations, options)
     assert not result.proved
     assert result.attempts[0].in_series == is_trial
-
-
-def test_a_cached_proof_from_the_common_context_serves_no_run_that_must_be_repeatable(tmp_path: Path) -> None:
-    (tmp_path / "Steps.tla").write_text(STEPS, encoding="utf-8")
-    program = load_module(tmp_path / "Steps.tla")
-    true, _ = (theorem.obligations[0] for theorem in obligations_of(program.main, program))
-    alone = Options(jobs=1, portfolio="first", trial=True)
-    sharing = replace(alone, shares_context=True)
-    for kept, asked, is_found in ((alone, sharing, True), (sharing, alone, False), (sharing, sharing, True)):
-        cache = SqliteCache(tmp_path / f"{kept is alone}-{asked is alone}")
-        TrialCache(cache).keep(true, kept, run_or_raise([true], kept)[0])
-        assert (TrialCache(cache).find(true, asked) is not None) == is_found
-        cache.close()

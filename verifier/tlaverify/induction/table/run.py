@@ -113,7 +113,7 @@ class _Run:
         checker = Checker(context.prover, options.cache.outcomes if options.cache else None, self._on_result)
         # The table has its own search for counterexamples, which satisfy all conjuncts.
         own_options = ALL_PASSES.apply(context.prover.options)
-        own_options = replace(own_options, hints=False, shares_context=not options.wants_proof)
+        own_options = replace(own_options, hints=False)
         self.filling: Final = Filling(
             context=context,
             decider=make_decider(context, system, invariant, options.fixed_constants),

@@ -36,7 +36,7 @@ HINT: Final = "hint"
 _ENCODING: Final = "typed-def"
 _HINT_BUDGET_S: Final = 0.1
 """Nominal seconds for a query with a hint."""
-SHARED_BUDGET_S: Final = 0.01
+_SHARED_BUDGET_S: Final = 0.01
 """Nominal seconds for a whole query in a shared context: about as long as it takes to make a new context."""
 
 
@@ -105,7 +105,7 @@ class Hinting:
 
     def prove_in_shared_context(self, step: Pass, queries: Sequence[Query]) -> HintedProof | None:
         """Try the pass's own queries with a tiny budget.  Most take less time than a new context does."""
-        seconds = min(self._whole_budget(step) / 10, step.budget, SHARED_BUDGET_S)
+        seconds = min(self._whole_budget(step) / 10, step.budget, _SHARED_BUDGET_S)
         return self._conclude_proof(step, queries, seconds, 0.0, hinted=False) if queries else None
 
     def late_pass(self, step: Pass) -> tuple[Pass, str] | None:

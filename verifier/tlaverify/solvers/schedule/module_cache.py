@@ -270,7 +270,6 @@ class TrialCache:
 
     A search may ask one obligation with several budgets.  A proof serves its own budget and all larger ones;
     a failure serves only its own.  So a repeated search gets the same answers, and takes the same path.
-    A result from contexts of its own also serves a run that shares one, but not the other way round.
     """
 
     def __init__(self, cache: SqliteCache) -> None:
@@ -286,9 +285,6 @@ class TrialCache:
                 if result is None or budget > options.budget:
                     continue
                 result = replace(result, attempts=structure(attempts, tuple[Attempt, ...]), work=float(work))
-                was_shared = any(attempt.in_series for attempt in result.attempts)
-                if was_shared and not (options.in_series or options.shares_context):
-                    continue
                 if result.proved or budget == options.budget:
                     return result
         return None
@@ -317,7 +313,7 @@ class TrialCache:
         """Empty if the cache must not be used.  The digest does not cover OMITTED and refusals."""
         if options.recheck or obligation.omitted or obligation.refused:
             return ""
-        options = replace(options, budget=1.0, shares_context=False)  # ``find`` compares these two itself
+        options = replace(options, budget=1.0)  # ``find`` compares it itself
         identity = self._identity_of(options)
         return _key("trial", identity, obligation_digest(obligation)) if identity else ""
 

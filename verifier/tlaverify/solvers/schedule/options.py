@@ -42,8 +42,6 @@ class Options(Struct, frozen=True):
     trial       the obligations often fail, so each query is asked before the next one is written.
                 The encoder then gets the argument ``on_query``.
     in_series   the easy queries of one trial share a context of Z3, and bypass the cache.
-    shares_context  the easiest queries of all obligations do so.  A proof that is written down must not
-                rely on that, because another run may not repeat it.
     cluster     address of a Dask scheduler whose workers prove the obligations; empty: this machine does.
     """
 
@@ -66,6 +64,5 @@ class Options(Struct, frozen=True):
     learn: bool = False
     trial: bool = False
     in_series: bool = False
-    shares_context: bool = False
     cluster: str = ""
     pass_limit: float | None = None

@@ -37,7 +37,7 @@ from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.request import reason_text
 from tlaverify.solvers.schedule.cache import disagreement
 from tlaverify.solvers.schedule.calls import WorkerCall
-from tlaverify.solvers.schedule.hinted import HINT, SHARED_BUDGET_S, HintedProof, Hinting
+from tlaverify.solvers.schedule.hinted import HINT, HintedProof, Hinting
 from tlaverify.solvers.schedule.portfolio import Pass, family_of
 from tlaverify.solvers.schedule.result import PAUSED, Attempt, Parts
 from tlaverify.solvers.schedule.tally import Tally
@@ -67,8 +67,7 @@ _OUT_OF_MEMORY_SECONDS: Final = 4.0
 
 _SERIES_SECONDS: Final = 0.04
 """Nominal seconds for a query in a series.  Beside a longer one, a new context hardly counts."""
-_COMMON_SERIES: Final = 1
-_SERIES_NUMBERS: Final = count(_COMMON_SERIES + 1)
+_SERIES_NUMBERS: Final = count(1)
 
 
 class Task(Struct, frozen=True):
@@ -160,8 +159,8 @@ class PortfolioRun(Tally):
         self.hinting.skip(self.plan.portfolio.passes[: self.passes])
         self.made = {encoding: () for encoding, texts in self.texts.items() if not texts}
         options = self.plan.options
-        if (options.in_series or options.shares_context) and options.timeout is None and not self.prior:
-            self.series = next(_SERIES_NUMBERS) if options.in_series else _COMMON_SERIES
+        if options.in_series and options.timeout is None and not self.prior:
+            self.series = next(_SERIES_NUMBERS)
 
     def run(self) -> Report:
         for attempt in (a for a in self.prior if a.name != HINT):
@@ -418,13 +417,12 @@ class PortfolioRun(Tally):
 
     def _ask_in_series(self, step: Pass, query: Query, seconds: float) -> Outcome | None:
         """None if the query needs a context of its own.  A cache hit would change what the context holds."""
-        is_own = self.series != _COMMON_SERIES
-        seconds = min(seconds, _SERIES_SECONDS if is_own else SHARED_BUDGET_S)
+        seconds = min(seconds, _SERIES_SECONDS)
         units = self.plan.drivers[step.solver].units(seconds)
         request = replace(self.plan.make_request(step, query, units), shared=True, series=self.series)
         outcome, _ = replace(self.plan, cache=None).ask(step.solver, request)
-        # What the common context has seen depends on the number of workers.  That changes what a query costs,
-        # but hardly whether its triggers suffice: a new context has proved none of 404 on which it gave up.
+        # Earlier queries change what this one costs, but hardly whether its triggers suffice: a new context
+        # has proved none of 404 on which a used one gave up.
         has_given_up = self.plan.options.trial and outcome.cause is Cause.INCOMPLETE
         return outcome if outcome.answer is Answer.UNSAT or has_given_up else None
 
