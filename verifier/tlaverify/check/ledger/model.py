@@ -38,7 +38,7 @@ class DefinitionRecord(Struct, frozen=True):
     pieces: str = ""
 
 
-class Piece(Struct, frozen=True):
+class DefinitionPiece(Struct, frozen=True):
     """A piece of a definition's text.  ``place`` has only its first line."""
 
     digest: str
@@ -174,4 +174,4 @@ class Recorded(Struct, frozen=True):
     reasons: Mapping[str, str] = field(default_factory=dict)
     reaches: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     chains: Mapping[tuple[str, str], tuple[str, ...]] = field(default_factory=dict)
-    pieces: Mapping[str, tuple[Piece, ...]] = field(default_factory=dict)
+    pieces: Mapping[str, tuple[DefinitionPiece, ...]] = field(default_factory=dict)

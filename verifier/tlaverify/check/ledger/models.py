@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from tlaverify.check.ledger.compare import ACCEPT, MAX_NAMED, Change, changed_definitions
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
-from tlaverify.check.ledger.model import CheckLine, ModelLedger, Piece, SettingLine
+from tlaverify.check.ledger.model import CheckLine, DefinitionPiece, ModelLedger, SettingLine
 from tlaverify.check.ledger.pieces import mark_changes
 from tlaverify.check.ledger.record import natural, record_specification, relative_path
 from tlaverify.check.session.files import shown_path
@@ -38,7 +38,7 @@ class RecordedModel(Struct, frozen=True):
     ledger: ModelLedger
     outcomes: tuple[CheckOutcome, ...]
     places: Mapping[str, Place]
-    pieces: Mapping[str, Sequence[Piece]]
+    pieces: Mapping[str, Sequence[DefinitionPiece]]
 
     @property
     def name(self) -> str:

@@ -17,7 +17,7 @@ from hashlib import sha256
 from itertools import pairwise
 from typing import Final
 
-from tlaverify.check.ledger.model import DefinitionRecord, Piece
+from tlaverify.check.ledger.model import DefinitionPiece, DefinitionRecord
 from tlaverify.kernel.diagnostic import Annotation
 from tlaverify.kernel.sequent import Place
 from tlaverify.language.syntax.blank import Blanked
@@ -33,7 +33,7 @@ _CUT: Final = re.compile(
 """A string, a word that begins a piece, or one that ends a piece."""
 
 
-def cut_definition(text: Blanked, place: Place) -> tuple[Piece, ...]:
+def cut_definition(text: Blanked, place: Place) -> tuple[DefinitionPiece, ...]:
     """The pieces of the definition at this place of the text."""
     if place.end_line > len(text.starts):  # the translation of an algorithm may not be in the file
         return ()
@@ -46,7 +46,7 @@ def cut_definition(text: Blanked, place: Place) -> tuple[Piece, ...]:
         if code := text.text[first:last].lstrip():
             span = text.span(last - len(code), last - len(code) + len(code.partition("\n")[0].rstrip()))
             digest = urlsafe_b64encode(sha256(ascii("".join(code.split())).encode()).digest())
-            pieces.append(Piece(digest[:_LETTERS].decode(), text.source.place(span)))
+            pieces.append(DefinitionPiece(digest[:_LETTERS].decode(), text.source.place(span)))
     return tuple(pieces)
 
 
@@ -55,7 +55,7 @@ def _find_offset(text: Blanked, line: int, column: int) -> int:
     return text.starts[line - 1] + (bisect_left(columns, column - 1) if columns else column - 1)
 
 
-def join_digests(pieces: Sequence[Piece]) -> str:
+def join_digests(pieces: Sequence[DefinitionPiece]) -> str:
     """What the ledger keeps."""
     return "".join(piece.digest for piece in pieces)
 
@@ -64,7 +64,7 @@ def mark_changes(
     names: Iterable[str],
     listed: Iterable[DefinitionRecord],
     places: Mapping[str, Place],
-    pieces: Mapping[str, Sequence[Piece]],
+    pieces: Mapping[str, Sequence[DefinitionPiece]],
 ) -> dict[str, Annotation]:
     """A mark for each of the changed definitions ``names`` that still exists; for a new one, at its head."""
     old = {record.definition: record.pieces for record in listed}
@@ -86,7 +86,7 @@ def first_line(place: Place) -> Place:
     return Place(place.path, place.line, place.column, place.line, place.column + 1)
 
 
-def _mark_piece(listed: str, pieces: Sequence[Piece]) -> Annotation | None:
+def _mark_piece(listed: str, pieces: Sequence[DefinitionPiece]) -> Annotation | None:
     """The first piece that the ledger does not list, or else one beside a piece that is gone."""
     old = [listed[at : at + _LETTERS] for at in range(0, len(listed), _LETTERS)]
     if not old or not pieces:

@@ -11,10 +11,10 @@ from tlaverify.check.ledger.files import LedgerProblem, ledger_file, read_ledger
 from tlaverify.check.ledger.model import (
     PHRASES,
     AssumptionRecord,
+    DefinitionPiece,
     DefinitionRecord,
     Ledger,
     ObligationLine,
-    Piece,
     Recorded,
     TheoremLine,
 )
@@ -122,7 +122,7 @@ def record_specification(info: ModuleInfo, program: Program, path: str = "") -> 
     return Recorded(ledger, places, pieces=pieces)
 
 
-def _cut_definitions(places: Mapping[str, Place], program: Program) -> dict[str, tuple[Piece, ...]]:
+def _cut_definitions(places: Mapping[str, Place], program: Program) -> dict[str, tuple[DefinitionPiece, ...]]:
     paths = {place.path for place in places.values()}
     sources = (m.source for m in program.modules.values() if m.source.path in paths)
     # The source of a module that follows another in its file begins with empty lines.

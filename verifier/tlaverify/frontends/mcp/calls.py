@@ -68,7 +68,8 @@ def serve() -> None:
     with rarely_collected(), suppress(EOFError):
         _serve_call(call, remembered, replies)
         while (resident(os.getpid()) or 0) < _MAX_KEPT_MIB:
-            _serve_call(*pickle.load(sys.stdin.buffer), replies=replies)
+            call, remembered = pickle.load(sys.stdin.buffer)
+            _serve_call(call, remembered, replies)
 
 
 def _serve_call(call: ToolCall, remembered: Mapping[str, str], replies: TextIO) -> None:
