@@ -182,7 +182,7 @@ def test_4_a_bad_citation_makes_its_step_an_error_and_the_rest_is_checked(tmp_pa
     }  # fmt: skip
     assert [d["code"] for d in value["diagnostics"]] == ["unknown-identifier"] * 3
     assert verify("check", "Refused!Bad", cwd=tmp_path).returncode == 4
-    assert verify("check", "Refused!Good", cwd=tmp_path).returncode == 4  # the module has errors
+    assert verify("check", "Refused!Good", cwd=tmp_path).returncode == 0  # it cites none of the others
     shown = verify("explain", "Refused!Bad!<1>1", cwd=tmp_path)
     assert shown.returncode == 4 and "not checked: `Smae` is not declared" in shown.stdout
     assert "not checked" in verify("explain", "--show", "Refused!Bad!<1>1", cwd=tmp_path).stdout

@@ -74,7 +74,7 @@ def test_explain_shows_the_values(loaded: str, meter: Path) -> None:
     assert "n = 4997" in said.stdout
     assert "n' = 5000   (was 4997)" in said.stdout
     said = verify(loaded, meter, "explain", "Meter!Opaque", *QUICK)
-    assert "no counterexample was found" in said.stdout
+    assert said.returncode == 11 and "because a citation suffices" in said.stdout
     assert "add: DEF Inv" in said.stdout
 
 
