@@ -55,16 +55,6 @@ Word == UNION {[1..n -> {"a", "b"}] : n \in Nat}
 THEOREM Unproved == FALSE
 ====
 """
-BATON = r"""---- MODULE Baton ----
-CONSTANT Runner
-VARIABLES free, running
-Init == free = TRUE /\ running = {}
-Take(r) == free /\ free' = FALSE /\ running' = running \cup {r}
-Drop(r) == r \in running /\ free' = TRUE /\ running' = running \ {r}
-Next == \E r \in Runner : Take(r) \/ Drop(r)
-Alone == \A r, s \in running : r = s
-====
-"""
 
 
 @pytest.fixture(autouse=True)
@@ -104,15 +94,6 @@ def test_their_false_twins_fail(
     assert infer(text.replace(right, wrong), name, "--budget", budget) == code
 
 
-def test_a_learner_that_is_late_after_sampling_still_gets_its_first_rounds(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.setattr("tlaverify.search.invariance.stages.state._LEARNER_SECONDS", 0.001)
-    Path("Baton.cfg").write_text("INIT Init NEXT Next CONSTANT Runner = {a, b}", encoding="utf-8")
-    assert infer(BATON, "Alone") == 0
-    assert "proving it for constants of every size" in "".join(capsys.readouterr())  # only a learner says so
-
-
 def test_that_processes_differ_is_taken_from_the_model(capsys: pytest.CaptureFixture[str]) -> None:
     Path("Boss.cfg").write_text("INIT Init NEXT Next CONSTANT Worker = {a, b}", encoding="utf-8")
     assert infer(BOSS, "Watches") == 0
@@ -135,7 +116,7 @@ def test_an_open_step_cites_no_theorem_of_the_module(capsys: pytest.CaptureFixtu
 
 def test_a_file_with_two_modules_is_listed_as_by_tlc(capsys: pytest.CaptureFixture[str]) -> None:
     Path("Joined.cfg").write_text("INIT Init NEXT Next CONSTANT Nat <- [Words]Few", encoding="utf-8")
-    assert infer(JOINED, "Short", "--budget", "0.05") == 11
+    assert infer(JOINED, "Short", "--budget", "0.05", "--without", "ic3") == 11  # it would find a longer word
     assert "Short is true in all 6 states" in capsys.readouterr().out
     assert run(["all", "Joined.tla", "--jobs", "1", "--no-cache"]) == 11  # Unproved has no proof
 

@@ -51,6 +51,7 @@ _JUDGEMENTS: Final = {
 def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
     """Complete the result of a search.  This does not pause, so it can follow BudgetSpent."""
     model, problem = run.shared.proved, run.problem
+    found = prefer_lemmas_of_ic3(run, found)
     known = run.list_related_lemmas(problem.stated)
     lemmas = [*model.statements, *(lemma.formula for lemma in found.lemmas)]
     with suspend_checkpoints():
@@ -65,6 +66,17 @@ def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
             obstacle="" if step else describe_obstacle(run) + _judge_failed_cell(run, lemmas),
             proof=found.proof or model.propose_predicates(problem, [*known, *problem.additions.hints]),
         )
+
+
+def prefer_lemmas_of_ic3(run: InferenceRun, found: Inconclusive) -> Inconclusive:
+    """Lemmas that have sufficed in an instance are better than a learner's, which only fit its samples."""
+    if run.ic3 is None:
+        return found
+    useful = run.ic3.sufficient or ([] if found.lemmas else run.ic3.list_likely_lemmas())
+    if not useful:
+        return found
+    proof = run.shared.proved.propose_predicates(run.problem, useful)
+    return replace(found, lemmas=tuple(proof.lemmas.values()), proof=proof)
 
 
 def _name_column(step: OpenStep) -> OpenStep:
