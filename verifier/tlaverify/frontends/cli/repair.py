@@ -88,7 +88,8 @@ def verify_repair(selectors: Sequence[str], flags: RepairFlags) -> int:
     def show_counterexample(found: RefutedStep) -> None:
         refuted[len(results)] = found
         console.status()
-        console.lines([*console.rendered([found.diagnostic]), "searching for lemmas that exclude this step"])
+        note = replace(found.diagnostic, severity="note")  # the search may still succeed
+        console.lines([*console.rendered([note]), "searching for lemmas that exclude this step"])
 
     with Prover(proving, None if caches is None else caches.outcomes) as prover:
         job = Job(proving, on_progress=console.status)
