@@ -81,14 +81,15 @@ def verify_repair(selectors: Sequence[str], flags: RepairFlags) -> int:
         skipped=settings.skip_models,
     )
     proving = replace(settings.make_options(), fail_fast=False)
-    caches = settings.open_caches(proving, console.diagnostics)
+    caches = settings.open_caches(replace(proving, parts=True), console.diagnostics)  # those of verify check
     results: list[tuple[ModuleRepair, bytes]] = []
     refuted: dict[int, RefutedStep] = {}
 
     def show_counterexample(found: RefutedStep) -> None:
         refuted[len(results)] = found
         console.status()
-        console.lines([*console.rendered([found.diagnostic]), "searching for lemmas that exclude this step"])
+        note = replace(found.diagnostic, severity="note")  # the search may still succeed
+        console.lines([*console.rendered([note]), "searching for lemmas that exclude this step"])
 
     with Prover(proving, None if caches is None else caches.outcomes) as prover:
         job = Job(proving, on_progress=console.status)

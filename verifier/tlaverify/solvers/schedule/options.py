@@ -20,6 +20,7 @@ class Options(Struct, frozen=True):
     jobs        the number of worker processes; None: one for each core.
     budget      factor on the solver budget of every pass; 1.0 keeps the portfolio's figures. Budgets are
                 deterministic counts, not seconds: a slow machine reaches the same verdicts.
+    pass_limit  the nominal seconds to which the budget of a longer pass is cut, before that factor.
     timeout     safety timeout of a single query in wall seconds; None: the default of each pass, which is far
                 above what its budget needs. When it fires, the verdict is ``Unknown("safety timeout ...")``.
     memory      MiB that a worker process may use; beyond it, the verdict is ``Unknown("memory limit ...")``.
@@ -41,8 +42,6 @@ class Options(Struct, frozen=True):
     trial       the obligations often fail, so each query is asked before the next one is written.
                 The encoder then gets the argument ``on_query``.
     in_series   the easy queries of one trial share a context of Z3, and bypass the cache.
-    shares_context  the easiest queries of all obligations do so.  A proof that is written down must not
-                rely on that, because another run may not repeat it.
     cluster     address of a Dask scheduler whose workers prove the obligations; empty: this machine does.
     """
 
@@ -65,5 +64,5 @@ class Options(Struct, frozen=True):
     learn: bool = False
     trial: bool = False
     in_series: bool = False
-    shares_context: bool = False
     cluster: str = ""
+    pass_limit: float | None = None

@@ -121,7 +121,9 @@ def select(portfolio: Portfolio, options: Options) -> Portfolio:
     # Another solver's passes come late, so its true obligations would wait for a search that must fail.
     if next(p.solver for p in portfolio.passes if p.kind == "smt") not in options.solvers:
         kept.sort(key=lambda p: p.kind == "finite")
-    return Portfolio(portfolio.total * factor, tuple(replace(p, budget=p.budget * factor) for p in kept))
+    budgets = (min(p.budget, options.pass_limit or p.budget) * factor for p in kept)
+    passes = tuple(replace(p, budget=budget) for p, budget in zip(kept, budgets, strict=True))
+    return Portfolio(portfolio.total * factor, passes)
 
 
 def probing(options: Options) -> Options:
@@ -136,6 +138,13 @@ def probing(options: Options) -> Options:
     except PortfolioError:
         return replace(probe, solvers=Options().solvers, encodings=None)
     return probe
+
+
+def first_passes(options: Options) -> Options | None:
+    """``options`` with only the first passes of the default portfolio; None if the user excludes them."""
+    if options.portfolio != "default" or "z3" not in options.solvers or options.encodings is not None:
+        return None
+    return replace(options, portfolio="first", refuter="", parts=False)
 
 
 def drivers_of(portfolio: Portfolio) -> dict[str, Driver]:
