@@ -16,7 +16,7 @@ lazy from tlaverify.report.schemas import empty_body
 
 FORMAT: Final = 2
 """The number in ``format``.  It changes if a key is removed or changes its meaning, not if one is added."""
-REVISION: Final = 1
+REVISION: Final = 2
 """Counts the other changes of the schemas since ``FORMAT`` changed.  Their ``$comment`` has both numbers."""
 
 INTERRUPTED: Final = "interrupted"

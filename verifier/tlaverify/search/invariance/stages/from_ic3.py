@@ -11,7 +11,7 @@ from tlaverify.models.traces.trace import Trace, Violated
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal, Reason
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals, Wait
 from tlaverify.search.invariance.stages.state import InferenceRun
-lazy from tlaverify.search.infer.ic3.search import Ic3Search, Lemmas, NoLemmas
+lazy from tlaverify.search.infer.ic3.search import Ic3Lemmas, Ic3Search, NoLemmas
 
 SLICE: Final = 0.25
 """The nominal seconds between two updates of the progress line."""
@@ -33,7 +33,7 @@ def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
         if isinstance(found, Trace):
             raise Violated(found)
         run.on_status(search.progress)
-        if isinstance(found, Lemmas):
+        if isinstance(found, Ic3Lemmas):
             if is_first:
                 run.on_stage("proving it for constants of every size")
             is_first = False
@@ -43,7 +43,7 @@ def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
         yield Wait(Cost.WRITTEN)
 
 
-def _propose(run: InferenceRun, found: Lemmas) -> Proposals[Mapping[Symbol, Value] | None]:
+def _propose(run: InferenceRun, found: Ic3Lemmas) -> Proposals[Mapping[Symbol, Value] | None]:
     """If the guess is not proved, return the constants of the table's counterexample, if it has one."""
     wrap = run.shared.proved.whole.wrap_predicate
     needs = {wrap(row) if row else None: tuple(map(wrap, own)) for row, own in found.premises.items()}
