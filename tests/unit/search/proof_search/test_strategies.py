@@ -280,11 +280,7 @@ def test_induction(tmp_path: Path, name: str, rule: str, true: bool, answers: Sq
 
 
 @pytest.mark.parametrize(
-    ("name", "true"),
-    [
-        pytest.param("OneMore", True, marks=pytest.mark.slow),
-        ("SomeMore", False),
-    ],
+    ("name", "true"), [pytest.param("OneMore", True, marks=pytest.mark.slow), ("SomeMore", False)]
 )
 def test_sets_are_finite_by_what_they_are_made_of(
     tmp_path: Path, name: str, true: bool, answers: SqliteCache

@@ -19,7 +19,7 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
-from tlaverify.search.infer.ic3.search import Ic3Search, Lemmas, NoLemmas
+from tlaverify.search.infer.ic3.search import GuessedLemmas, Ic3Search, NoLemmas
 from tlaverify.search.invariance.outcome import Inconclusive
 from tlaverify.search.invariance.stages.from_ic3 import SLICE
 from tlaverify.search.invariance.stages.state import InferenceRun
@@ -38,9 +38,9 @@ def find_fixed_invariant(run: InferenceRun, name: str) -> Inconclusive | None:
         problem, shared.circuits, shared.proved.whole.taken, run.prover.options.seed, constants
     )
     # What is proved for every size may rest on assumptions, so the table gets all lemmas that it needs.
-    while isinstance(found := search.advance((), SLICE), Lemmas) or found is NoLemmas.PAUSED:
+    while isinstance(found := search.advance((), SLICE), GuessedLemmas) or found is NoLemmas.PAUSED:
         run.on_status(search.progress)
-        if isinstance(found, Lemmas) and not found.is_stable:
+        if isinstance(found, GuessedLemmas) and not found.is_stable:
             if held_for := _confirm(shared.context, problem, name, [found.typing.formula, *found.formulas]):
                 proof = shared.proved.propose_predicates(
                     replace(problem, typing=found.typing), found.formulas

@@ -22,7 +22,7 @@ _FIRST_SLICE: Final = 2.0
 """The nominal seconds by which the first engine is ahead.  They suffice for most small protocols."""
 
 
-class Source(NamedTuple):
+class LemmaSource(NamedTuple):
     """A part of an engine.
 
     name   as in ``--trace`` and ``--without``.
@@ -34,7 +34,7 @@ class Source(NamedTuple):
     share: float
 
 
-type Engine = Iterator[Source]
+type Engine = Iterator[LemmaSource]
 """Sources that follow each other."""
 
 
@@ -44,7 +44,7 @@ class _RunningEngine:
     def __init__(self, goal: str, sources: Engine) -> None:
         self._goal: Final = goal
         self._sources: Final = (source for source in sources if source.name not in TRACE.without)
-        self._current: Source | None = None
+        self._current: LemmaSource | None = None
         self._seconds = 0.0
         self.cost: float | None = None
         self.share = 1.0

@@ -20,9 +20,9 @@ from tlaverify.kernel.binders import exists
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.term import Bound, Symbol, Term, conjunction, is_builtin_of
 from tlaverify.models.evaluate.values import Value
-from tlaverify.search.infer.ic3.cases import Case
-from tlaverify.search.infer.ic3.gates import Substitution, list_cone, solve_inputs
-from tlaverify.search.infer.ic3.states import StateSpace
+from tlaverify.search.infer.ic3.cases import GuardedCase
+from tlaverify.search.infer.ic3.gates import InputSubstitution, list_cone, solve_inputs
+from tlaverify.search.infer.ic3.states import LatchSpace
 
 _MAX_INSTANCES: Final = 1_300
 """Of one case.  The solver chooses the further parameters, but a random walk must guess them."""
@@ -30,7 +30,7 @@ _MAX_ACTIONS: Final = 8_000
 """With more, a query takes a tenth of a second."""
 
 
-class GroundAction(Struct, frozen=True):
+class GroundCase(Struct, frozen=True):
     """A case with values for its parameters.
 
     action    the index of the system's action.
@@ -63,13 +63,13 @@ class _Instance(NamedTuple):
 class ActionGrounder:
     """Grounds one action at a time, so that a large system does not keep the other engines waiting."""
 
-    def __init__(self, states: StateSpace) -> None:
+    def __init__(self, states: LatchSpace) -> None:
         self._states: Final = states
         self._circuit: Final = states.circuit
         self._latches: Final = frozenset(states.latches)
         self._cases: Final = deque(states.blueprint.cases)
         self._instances: Final = deque[_Instance]()
-        self.actions: Final[list[GroundAction]] = []
+        self.actions: Final[list[GroundCase]] = []
 
     def advance(self) -> bool:
         """Returns False if all actions are ground.  Raises one of TOO_LARGE."""
@@ -83,7 +83,7 @@ class ActionGrounder:
             self._cases.popleft()
         return bool(self._instances or self._cases)
 
-    def _list_instances(self, case: Case) -> list[_Instance]:
+    def _list_instances(self, case: GuardedCase) -> list[_Instance]:
         definitions = self._states.grounder.definitions
         guards = [part for part in case.parts if not mentions_next(part, definitions)]
         rows: list[tuple[dict[Symbol, Value], Ternary]] = [({}, ALWAYS)]
@@ -125,7 +125,7 @@ class ActionGrounder:
         head = self._states.blueprint.sorts.strip_filters(members)
         return is_builtin_of(head, ("SUBSET", "[->]"))
 
-    def _ground_action(self, instance: _Instance) -> GroundAction | None:
+    def _ground_action(self, instance: _Instance) -> GroundCase | None:
         number, formula, values, given = instance
         states = self._states
         circuit = self._circuit
@@ -147,7 +147,7 @@ class ActionGrounder:
                 escapes[variable] = circuit.and_((-fits[-1], -is_typed))
         is_whole = circuit.and_(fits)
         possible = circuit.and_((-guard.fails, circuit.or_([is_whole, *escapes.values()])))
-        action = GroundAction(
+        action = GroundCase(
             number,
             possible,
             circuit.and_((guard.holds, is_whole)),
@@ -160,9 +160,9 @@ class ActionGrounder:
             action = self._solve_choices(action, -guard.fails)
         return None if action.possible == FALSE else action
 
-    def _solve_choices(self, action: GroundAction, guard: Lit) -> GroundAction:
+    def _solve_choices(self, action: GroundCase, guard: Lit) -> GroundCase:
         """Replace each choice that the guard determines by its definition, and list the others."""
-        solve = Substitution(
+        solve = InputSubstitution(
             self._circuit, solve_inputs(self._circuit, guard, {*self._list_inputs([guard])})
         ).apply
         changes = {latch: new for latch, value in action.changes.items() if (new := solve(value)) != latch}
@@ -170,7 +170,7 @@ class ActionGrounder:
         possible = solve(action.possible)
         enabled = solve(action.enabled)
         inputs = self._list_inputs([possible, enabled, *escapes.values(), *changes.values()])
-        return GroundAction(
+        return GroundCase(
             action.action, possible, enabled, escapes, changes, inputs=inputs, is_first=action.is_first
         )
 

@@ -13,21 +13,21 @@ from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.term import Apply, Symbol, Term, builtin, is_builtin, is_builtin_of, negation, ref
 from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.infer.ic3.cases import Case
-from tlaverify.search.infer.ic3.layout import Form, Layout
+from tlaverify.search.infer.ic3.cases import GuardedCase
+from tlaverify.search.infer.ic3.layout import PartForm, PartLayout
 from tlaverify.search.infer.ic3.numbers import add_number_atoms
-from tlaverify.search.infer.ic3.sorts import NAT, Sorts
+from tlaverify.search.infer.ic3.sorts import NAT, RangeSorts
 from tlaverify.search.infer.ic3.text_atoms import TextAtoms
 from tlaverify.search.infer.ic3.vocabulary import (
     COMPARISON_COST,
     PART_COST,
     PLAIN_COST,
     SIDE_COST,
-    Cube,
-    Literal,
+    CubeLiteral,
     Predicate,
-    Role,
-    Vocabulary,
+    PredicateRole,
+    PredicateVocabulary,
+    QuantifiedCube,
 )
 
 _TEXT_COST: Final = 115
@@ -43,11 +43,11 @@ _MAX_WIDENED: Final = 400
 
 def collect_atoms(
     system: TransitionSystem,
-    sorts: Sorts,
-    layouts: Sequence[Layout],
-    cases: Sequence[Case],
+    sorts: RangeSorts,
+    layouts: Sequence[PartLayout],
+    cases: Sequence[GuardedCase],
     goals: Sequence[Term],
-) -> Vocabulary:
+) -> PredicateVocabulary:
     """``goals`` includes the hints.  Raises one of TOO_LARGE."""
     text = TextAtoms(sorts)
     for goal in goals:
@@ -55,7 +55,7 @@ def collect_atoms(
     for case in cases:
         text.read_case(case)
     parts = [part for layout in layouts for part in layout.walk()]
-    vocabulary = Vocabulary(sorts)
+    vocabulary = PredicateVocabulary(sorts)
     _add_latches(vocabulary, parts)
     _add_sides(vocabulary, system)
     _add_equations(vocabulary, parts)
@@ -77,12 +77,12 @@ def _count_parts(formula: Term, system: TransitionSystem) -> int:
     )
 
 
-def _list_value_sorts(sorts: Sorts, part: Layout) -> list[Term]:
+def _list_value_sorts(sorts: RangeSorts, part: PartLayout) -> list[Term]:
     """The sorts whose elements a single value may be."""
-    return sorts.list_variable_sorts(part.patterns) if part.form is Form.SCALAR else []
+    return sorts.list_variable_sorts(part.patterns) if part.form is PartForm.SCALAR else []
 
 
-def _add_latches(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
+def _add_latches(vocabulary: PredicateVocabulary, parts: Sequence[PartLayout]) -> None:
     sorts = vocabulary.sorts
     for part in parts:
         is_counter = not {NAT, builtin("Int")}.isdisjoint(_list_value_sorts(sorts, part))
@@ -91,16 +91,18 @@ def _add_latches(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
         tests = part.list_tests()
         if (
             part.patterns == (builtin("TRUE"), builtin("FALSE"))
-            and part.form is Form.SCALAR
+            and part.form is PartForm.SCALAR
             and not part.exists
         ):
             tests = [part.path]
         for pattern, test in zip(part.patterns, tests, strict=False):
             cost = SIDE_COST if is_constant else PLAIN_COST
-            vocabulary.add_atom(test, _COUNTER_COST if is_counter and pattern.free else cost, Role.LATCH)
+            vocabulary.add_atom(
+                test, _COUNTER_COST if is_counter and pattern.free else cost, PredicateRole.LATCH
+            )
 
 
-def _add_sides(vocabulary: Vocabulary, system: TransitionSystem) -> None:
+def _add_sides(vocabulary: PredicateVocabulary, system: TransitionSystem) -> None:
     """What tells the elements of the sorts apart in an instance, unless they are numbers."""
     sorts = vocabulary.sorts
     constants = [ref(c) for c in system.constants if not c.arity and sorts.is_fixed(ref(c))]
@@ -119,7 +121,7 @@ def _add_sides(vocabulary: Vocabulary, system: TransitionSystem) -> None:
             vocabulary.add_atom(side, SIDE_COST)
 
 
-def _add_equations(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
+def _add_equations(vocabulary: PredicateVocabulary, parts: Sequence[PartLayout]) -> None:
     """Two stored values of one sort may be equal."""
     sorts = vocabulary.sorts
     values = [(part.path, sort) for part in parts for sort in _list_value_sorts(sorts, part)]
@@ -129,20 +131,20 @@ def _add_equations(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
                 vocabulary.add_atom(builtin("=", path, sorts.rename(other)), COMPARISON_COST)
 
 
-def _add_projections(vocabulary: Vocabulary, parts: Sequence[Layout]) -> None:
+def _add_projections(vocabulary: PredicateVocabulary, parts: Sequence[PartLayout]) -> None:
     """That a set has no element with certain fields.  In a lemma's conclusion, it has one."""
-    for test in (test for part in parts if part.form is not Form.SCALAR for test in part.list_tests()):
-        if (number := vocabulary.add_atom(test, PLAIN_COST, Role.LATCH)) is not None:
+    for test in (test for part in parts if part.form is not PartForm.SCALAR for test in part.list_tests()):
+        if (number := vocabulary.add_atom(test, PLAIN_COST, PredicateRole.LATCH)) is not None:
             sorts = vocabulary.predicates[number].sorts
             variables = tuple(range(len(sorts)))
             for count in range(1, len(sorts) + 1):
                 for hidden in combinations(variables, count):
                     vocabulary.add_clause(
-                        Cube(sorts, (Literal(number, variables),)), hidden, _QUANTIFIED_COST
+                        QuantifiedCube(sorts, (CubeLiteral(number, variables),)), hidden, _QUANTIFIED_COST
                     )
 
 
-def _add_widened(vocabulary: Vocabulary, searches: Sequence[tuple[Apply, list[Term]]]) -> None:
+def _add_widened(vocabulary: PredicateVocabulary, searches: Sequence[tuple[Apply, list[Term]]]) -> None:
     sorts = vocabulary.sorts
     numbered = enumerate(vocabulary.predicates)
     atoms = [(n, p) for n, p in numbered if p.term is not None and variables_in(p.term, sorts.definitions)]
@@ -170,7 +172,9 @@ def _add_widened(vocabulary: Vocabulary, searches: Sequence[tuple[Apply, list[Te
                 vocabulary.add_clause(longer, [0], _QUANTIFIED_COST - PART_COST + parts)
 
 
-def _read_cube(vocabulary: Vocabulary, first: Symbol, conditions: Sequence[Term]) -> Cube | None:
+def _read_cube(
+    vocabulary: PredicateVocabulary, first: Symbol, conditions: Sequence[Term]
+) -> QuantifiedCube | None:
     """The conditions as a cube, in which this variable has the index 0."""
     variables = list(dict.fromkeys([first, *(v for one in conditions for v in free_variables(one))]))
     literals = []
@@ -180,22 +184,24 @@ def _read_cube(vocabulary: Vocabulary, first: Symbol, conditions: Sequence[Term]
         own = free_variables(
             vocabulary.sorts.require_entries(negation(condition) if is_builtin(condition, "~") else condition)
         )
-        literals.append(Literal(number, tuple(map(variables.index, own))))
-    return Cube(tuple(vocabulary.sorts.of[variable] for variable in variables), tuple(literals))
+        literals.append(CubeLiteral(number, tuple(map(variables.index, own))))
+    return QuantifiedCube(tuple(vocabulary.sorts.of[variable] for variable in variables), tuple(literals))
 
 
-def _extend(cube: Cube, atoms: Sequence[tuple[int, Predicate]], has_own_variables: bool) -> Iterator[Cube]:
+def _extend(
+    cube: QuantifiedCube, atoms: Sequence[tuple[int, Predicate]], has_own_variables: bool
+) -> Iterator[QuantifiedCube]:
     """The cube with one more literal about its first variable.  Its other arguments are new or old."""
     taken = {literal.variables: literal.predicate for literal in cube.literals}
     for number, predicate in atoms:
         if has_own_variables:
             for place in (n for n, sort in enumerate(predicate.sorts) if sort == cube.sorts[0]):
                 new = [*range(len(cube.sorts), len(cube.sorts) + len(predicate.sorts) - 1)]
-                literal = Literal(number, (*new[:place], 0, *new[place:]))
+                literal = CubeLiteral(number, (*new[:place], 0, *new[place:]))
                 sorts = (*cube.sorts, *predicate.sorts[:place], *predicate.sorts[place + 1 :])
-                yield Cube(sorts, (*cube.literals, literal))
+                yield QuantifiedCube(sorts, (*cube.literals, literal))
             continue
         columns = ([v for v, own in enumerate(cube.sorts) if own == sort] for sort in predicate.sorts)
         for row in product(*columns):
             if 0 in row and taken.get(row) not in (number, predicate.opposite):
-                yield Cube(cube.sorts, (*cube.literals, Literal(number, row)))
+                yield QuantifiedCube(cube.sorts, (*cube.literals, CubeLiteral(number, row)))

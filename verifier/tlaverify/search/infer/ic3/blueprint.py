@@ -16,8 +16,8 @@ from tlaverify.search.infer.ic3.atoms import collect_atoms
 from tlaverify.search.infer.ic3.cases import split_actions
 from tlaverify.search.infer.ic3.layout import lay_out
 from tlaverify.search.infer.ic3.sizes import InstanceChooser, Sizes
-from tlaverify.search.infer.ic3.sorts import Sorts
-from tlaverify.search.infer.ic3.vocabulary import Vocabulary
+from tlaverify.search.infer.ic3.sorts import RangeSorts
+from tlaverify.search.infer.ic3.vocabulary import PredicateVocabulary
 
 _MEMORY: Final = 1_000
 """The MiB for one circuit."""
@@ -71,7 +71,7 @@ class Blueprint:
         self.chooser: Final = InstanceChooser(system, self.types, goals)
         example = self.size(self.chooser.least)
         typed = {**self.chooser.unknown, **self.types}
-        self.sorts: Final = Sorts(system.definitions, typed, example.list_members)
+        self.sorts: Final = RangeSorts(system.definitions, typed, example.list_members)
         self.layouts: Final = {s: lay_out(self.sorts, ref(s), type_) for s, type_ in typed.items()}
         self.cases: Final = split_actions(system)
 
@@ -80,5 +80,5 @@ class Blueprint:
         return SizedInstance(self.chooser, self.chooser.choose(sizes, model), sizes)
 
     @cached_property
-    def vocabulary(self) -> Vocabulary:
+    def vocabulary(self) -> PredicateVocabulary:
         return collect_atoms(self.system, self.sorts, [*self.layouts.values()], self.cases, self._goals)

@@ -23,7 +23,7 @@ _MAX_CASES: Final = 12
 """Of one action.  Independent choices multiply, and the circuit can make the remaining ones."""
 
 
-class Case(Struct, frozen=True):
+class GuardedCase(Struct, frozen=True):
     """A conjunction that implies the action with this index.  A domain may mention earlier parameters."""
 
     action: int
@@ -31,15 +31,15 @@ class Case(Struct, frozen=True):
     parts: tuple[Term, ...]
 
 
-def split_actions(system: TransitionSystem) -> list[Case]:
+def split_actions(system: TransitionSystem) -> list[GuardedCase]:
     return [
         case
         for number, action in enumerate(system.actions)
-        for case in _split(Case(number, (), ()), [action.closed], _MAX_CASES, system.definitions)
+        for case in _split(GuardedCase(number, (), ()), [action.closed], _MAX_CASES, system.definitions)
     ]
 
 
-def _split(done: Case, todo: list[Term], room: int, definitions: Definitions) -> Iterator[Case]:
+def _split(done: GuardedCase, todo: list[Term], room: int, definitions: Definitions) -> Iterator[GuardedCase]:
     parameters = list(done.parameters)
     parts = list(done.parts)
     while todo:
@@ -55,13 +55,13 @@ def _split(done: Case, todo: list[Term], room: int, definitions: Definitions) ->
             parameters += opened[0]
             todo.insert(0, opened[1])
         elif 1 < len(branches := _list_branches(head, definitions)) <= room:
-            begun = Case(done.action, tuple(parameters), tuple(parts))
+            begun = GuardedCase(done.action, tuple(parameters), tuple(parts))
             for branch in branches:
                 yield from _split(begun, [branch, *todo], room // len(branches), definitions)
             return
         else:
             parts.append(part)
-    yield Case(done.action, tuple(parameters), tuple(parts))
+    yield GuardedCase(done.action, tuple(parameters), tuple(parts))
 
 
 def split_universal(formula: Term, definitions: Definitions) -> list[Term]:

@@ -14,12 +14,12 @@ from tlaverify.search.infer.ic3.blueprint import Blueprint, SizedInstance
 from tlaverify.search.infer.ic3.clauses import ClauseSolver
 from tlaverify.search.infer.ic3.gates import Layers, pack_states, unpack_states
 from tlaverify.search.infer.ic3.literals import GroundLiterals
-from tlaverify.search.infer.ic3.machine import Machine
+from tlaverify.search.infer.ic3.machine import CircuitMachine
 from tlaverify.search.infer.ic3.proposals import Proposer
-from tlaverify.search.infer.ic3.samples import Samples
-from tlaverify.search.infer.ic3.states import StateSpace
-from tlaverify.search.infer.ic3.vocabulary import Cube
-from tlaverify.search.infer.ic3.walks import Exploration, Path, Walker
+from tlaverify.search.infer.ic3.samples import SampledLatches
+from tlaverify.search.infer.ic3.states import LatchSpace
+from tlaverify.search.infer.ic3.vocabulary import QuantifiedCube
+from tlaverify.search.infer.ic3.walks import CircuitPath, WalkedStates, Walker
 
 _MAX_KEPT: Final = 6
 """Instances.  One with samples takes tens of megabytes."""
@@ -30,7 +30,7 @@ class InstanceCircuit:
 
     def __init__(self, blueprint: Blueprint, sized: SizedInstance, seed: int) -> None:
         self.sized: Final = sized
-        self.states: Final = StateSpace(blueprint, sized)
+        self.states: Final = LatchSpace(blueprint, sized)
         self._chance: Final = Random(seed)
         self._grounder: Final = ActionGrounder(self.states)
 
@@ -46,9 +46,9 @@ class InstanceCircuit:
             yield
 
     @cached_property
-    def machine(self) -> Machine:
+    def machine(self) -> CircuitMachine:
         """This needs ``ground_actions``."""
-        return Machine(self.states, self._grounder.actions)
+        return CircuitMachine(self.states, self._grounder.actions)
 
     @cached_property
     def literals(self) -> GroundLiterals:
@@ -59,10 +59,10 @@ class InstanceCircuit:
         return Walker(self.machine, self._chance)
 
     @cached_property
-    def _exploration(self) -> Exploration:
-        return Exploration(self.walker, self._chance)
+    def _exploration(self) -> WalkedStates:
+        return WalkedStates(self.walker, self._chance)
 
-    def explore(self, good: Lit) -> Generator[None, None, Path | None]:
+    def explore(self, good: Lit) -> Generator[None, None, CircuitPath | None]:
         """Finish the walks, or else return a path that leaves the good states or the types."""
         exploration = self._exploration
         test = Layers(self.states.circuit, self.states.latches, [-good])
@@ -79,9 +79,9 @@ class InstanceCircuit:
             yield
 
     @cached_property
-    def samples(self) -> Samples:
+    def samples(self) -> SampledLatches:
         """These need ``explore``."""
-        return Samples(self.literals, self.walker, self._exploration.states, self._chance)
+        return SampledLatches(self.literals, self.walker, self._exploration.states, self._chance)
 
     @cached_property
     def proposer(self) -> Proposer:
@@ -97,7 +97,7 @@ class Circuits:
     def __init__(self, blueprint: Blueprint, seed: int) -> None:
         self.blueprint: Final = blueprint
         self._seed: Final = seed
-        self.seeds: Final[dict[Term, list[Cube]]] = {}
+        self.seeds: Final[dict[Term, list[QuantifiedCube]]] = {}
         self._kept: Final[dict[Hashable, InstanceCircuit]] = {}
 
     def open(self, sized: SizedInstance) -> InstanceCircuit:

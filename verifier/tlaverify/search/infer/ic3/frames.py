@@ -17,11 +17,11 @@ from tlaverify.encodings.finite.circuit import Lit
 from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.search.infer.ic3.clauses import GaveUp
 from tlaverify.search.infer.ic3.proposals import Description, Proposer
-from tlaverify.search.infer.ic3.queries import Entry, Queries
-from tlaverify.search.infer.ic3.samples import Samples
+from tlaverify.search.infer.ic3.queries import EnteringStep, Queries
+from tlaverify.search.infer.ic3.samples import SampledLatches
 from tlaverify.search.infer.ic3.support import Supports
-from tlaverify.search.infer.ic3.vocabulary import Cube, Literal, Role
-from tlaverify.search.infer.ic3.walks import Path
+from tlaverify.search.infer.ic3.vocabulary import CubeLiteral, PredicateRole, QuantifiedCube
+from tlaverify.search.infer.ic3.walks import CircuitPath
 
 _HELPERS: Final = 8
 """So many states that stand in the way of the proposals for one bad state may be blocked first."""
@@ -36,7 +36,7 @@ _FOREVER: Final = 1_000_000
 class Reachable(Exception):
     """The path ends in a state or a step that violates the claim or the types."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: CircuitPath) -> None:
         super().__init__()
         self.path = path
 
@@ -44,7 +44,7 @@ class Reachable(Exception):
 class _Obligation(NamedTuple):
     """States that must be blocked, because the entry's step leads from them to those of the parent."""
 
-    entry: Entry
+    entry: EnteringStep
     causes: list[Lit]
     parent: _Obligation | None
 
@@ -58,7 +58,7 @@ class Frames:
     """
 
     def __init__(
-        self, supports: Supports, samples: Samples, proposer: Proposer, larger: Samples | None
+        self, supports: Supports, samples: SampledLatches, proposer: Proposer, larger: SampledLatches | None
     ) -> None:
         self._supports: Final = supports
         self._queries: Final[Queries] = supports.queries
@@ -69,13 +69,13 @@ class Frames:
         self._helpers = 0
         self._level = 0
         self.top = 1
-        self.levels: Final[dict[Cube, int]] = {}
+        self.levels: Final[dict[QuantifiedCube, int]] = {}
 
     @property
-    def inductive(self) -> list[Cube]:
+    def inductive(self) -> list[QuantifiedCube]:
         return self._list_frame(_FOREVER) or []
 
-    def list_useful(self) -> list[Cube]:
+    def list_useful(self) -> list[QuantifiedCube]:
         """The cheapest lemmas that have reached the last frame."""
         lemmas = self.inductive or self._list_frame(self.top) or []
         vocabulary = self._literals.vocabulary
@@ -83,20 +83,20 @@ class Frames:
             :_USEFUL
         ]
 
-    def _list_frame(self, level: int) -> list[Cube] | None:
+    def _list_frame(self, level: int) -> list[QuantifiedCube] | None:
         """None for the initial states."""
         return [cube for cube, own in self.levels.items() if own >= level] if level else None
 
-    def search(self, seeds: Iterable[Cube]) -> Generator[None, None, list[Cube]]:
+    def search(self, seeds: Iterable[QuantifiedCube]) -> Generator[None, None, list[QuantifiedCube]]:
         """Yield after each lemma, and return an inductive set.  Raises Reachable, GaveUp or one of TOO_LARGE.
 
         seeds  lemmas of other instances.
         """
         queries = self._queries
         if initial := queries.find_initial([-queries.good]):
-            raise Reachable(Path(frozenset(initial), ()))
-        if isinstance(entry := queries.find_entry(None, None), Entry):
-            raise Reachable(Path(frozenset(entry.state), (entry.step,)))
+            raise Reachable(CircuitPath(frozenset(initial), ()))
+        if isinstance(entry := queries.find_entry(None, None), EnteringStep):
+            raise Reachable(CircuitPath(frozenset(entry.state), (entry.step,)))
         for cube in seeds:
             if self._is_plausible(cube) and self._is_blocked(cube, 1):
                 self._keep(cube, 1)
@@ -105,7 +105,7 @@ class Frames:
             yield from self._push_forever()
             if self._supports.find(None, self.inductive) is not None:
                 return self.inductive
-            while isinstance(entry := queries.find_entry(None, self._list_frame(self.top)), Entry):
+            while isinstance(entry := queries.find_entry(None, self._list_frame(self.top)), EnteringStep):
                 yield from self._block(_Obligation(entry, queries.find_causes(entry), None))
             self.top += 1
             for level in range(1, self.top):
@@ -150,7 +150,7 @@ class Frames:
                     heapq.heappush(queue, (level + 1, -1 - next(tickets), obligation))
             yield
 
-    def _keep(self, cube: Cube, level: int) -> int:
+    def _keep(self, cube: QuantifiedCube, level: int) -> int:
         """Add the lemma to this frame, and to as many later ones as possible.  Returns the last."""
         self._queries.install(cube)
         level = self.levels[cube] = max(level, self.levels.get(cube, 0))
@@ -158,7 +158,7 @@ class Frames:
             level = self.levels[cube] = level + 1
         return level
 
-    def _is_plausible(self, cube: Cube) -> bool:
+    def _is_plausible(self, cube: QuantifiedCube) -> bool:
         """Whether neither a sample nor an initial state satisfies the cube."""
         try:
             if self._samples.find_example(cube) or (self._larger and self._larger.find_example(cube)):
@@ -169,10 +169,10 @@ class Frames:
             return False
         return not initial
 
-    def _is_blocked(self, cube: Cube, level: int) -> bool:
-        return not isinstance(self._queries.find_entry(cube, self._list_frame(level - 1)), Entry)
+    def _is_blocked(self, cube: QuantifiedCube, level: int) -> bool:
+        return not isinstance(self._queries.find_entry(cube, self._list_frame(level - 1)), EnteringStep)
 
-    def _choose_lemma(self, description: Description, level: int) -> Generator[None, None, Cube]:
+    def _choose_lemma(self, description: Description, level: int) -> Generator[None, None, QuantifiedCube]:
         self._helpers = _HELPERS
         self._level = level
         known = self._list_frame(level) or []
@@ -183,9 +183,11 @@ class Frames:
             raise GaveUp
         return cube
 
-    def _block_by_proposal(self, description: Description, level: int) -> Generator[None, None, Cube | None]:
+    def _block_by_proposal(
+        self, description: Description, level: int
+    ) -> Generator[None, None, QuantifiedCube | None]:
         """The first proposal that holds in the frame, once the states in its way are blocked."""
-        rejected: list[Cube] = []
+        rejected: list[QuantifiedCube] = []
         while len(rejected) < _PROPOSALS and (cube := self._proposer.propose(description, rejected)):
             if self._is_plausible(cube) and (yield from self._insist(cube, level)):
                 return cube
@@ -194,9 +196,9 @@ class Frames:
                 break
         return None
 
-    def _insist(self, cube: Cube, level: int) -> Generator[None, None, bool]:
+    def _insist(self, cube: QuantifiedCube, level: int) -> Generator[None, None, bool]:
         queries = self._queries
-        while isinstance(entry := queries.find_entry(cube, self._list_frame(level - 1)), Entry):
+        while isinstance(entry := queries.find_entry(cube, self._list_frame(level - 1)), EnteringStep):
             yield
             if level == 1:
                 self._samples.add(self._queries.machine.follow(entry.state, *entry.step))
@@ -210,7 +212,7 @@ class Frames:
             self._keep(helper, level - 1)
         return True
 
-    def _generalise_core(self, description: Description, level: int) -> Cube:
+    def _generalise_core(self, description: Description, level: int) -> QuantifiedCube:
         """Quantify the latches that no step can reach, and drop each literal that is not needed for that."""
         offer = self._proposer.offer
         vocabulary = self._literals.vocabulary
@@ -224,7 +226,7 @@ class Frames:
             raise GaveUp
         obeys_samples = self._samples.find_example(cube) is None
 
-        def is_acceptable(weaker: Cube) -> bool:
+        def is_acceptable(weaker: QuantifiedCube) -> bool:
             try:
                 if obeys_samples and self._samples.find_example(weaker):
                     return False
@@ -232,21 +234,23 @@ class Frames:
             except TooLarge:
                 return False
 
-        def rank(literal: Literal) -> tuple[int, int]:
+        def rank(literal: CubeLiteral) -> tuple[int, int]:
             predicate = vocabulary.predicates[literal.predicate]
-            return (Role.PIN, Role.LATCH, Role.SIDE, Role.DISTINCT).index(predicate.role), -predicate.cost
+            return (PredicateRole.PIN, PredicateRole.LATCH, PredicateRole.SIDE, PredicateRole.DISTINCT).index(
+                predicate.role
+            ), -predicate.cost
 
         for literal in sorted(cube.literals, key=rank):
             weaker = vocabulary.drop(cube, literal)
             if weaker == vocabulary.drop(cube, None) or is_acceptable(weaker):
-                cube = Cube(cube.sorts, tuple(one for one in cube.literals if one != literal))
+                cube = QuantifiedCube(cube.sorts, tuple(one for one in cube.literals if one != literal))
         return vocabulary.drop(cube, None)
 
 
-def _read_path(initial: list[Lit], last: _Obligation) -> Path:
+def _read_path(initial: list[Lit], last: _Obligation) -> CircuitPath:
     steps = []
     obligation: _Obligation | None = last
     while obligation is not None:
         steps.append(obligation.entry.step)
         obligation = obligation.parent
-    return Path(frozenset(initial), tuple(steps))
+    return CircuitPath(frozenset(initial), tuple(steps))

@@ -30,7 +30,7 @@ def list_cone(circuit: Circuit, roots: Iterable[Lit], known: Collection[int] = (
     return sorted(seen)[1:]
 
 
-class Substitution:
+class InputSubstitution:
     """Replaces inputs of a circuit by other literals."""
 
     def __init__(self, circuit: Circuit, values: Mapping[int, Lit]) -> None:
@@ -71,7 +71,9 @@ def solve_inputs(circuit: Circuit, guard: Lit, inputs: Collection[int]) -> dict[
         if not others and first not in solved:
             cone = list_cone(circuit, [lit], constant)
             fixed = {abs(p): abs(p) for node in cone for p in circuit.parts(node) or () if abs(p) in constant}
-            if_true, if_false = (Substitution(circuit, {**fixed, first: v}).apply(lit) for v in (TRUE, FALSE))
+            if_true, if_false = (
+                InputSubstitution(circuit, {**fixed, first: v}).apply(lit) for v in (TRUE, FALSE)
+            )
             if if_true == -if_false:
                 solved[first] = if_true
                 continue
@@ -102,7 +104,7 @@ def list_allowed(circuit: Circuit, guard: Lit, inputs: Sequence[int]) -> list[Li
     return [relax(guard, given) for one in inputs for given in (-one, one)]
 
 
-class Program:
+class GateProgram:
     """Evaluates a small cone gate by gate, on Python's integers."""
 
     def __init__(self, circuit: Circuit, roots: Sequence[Lit]) -> None:

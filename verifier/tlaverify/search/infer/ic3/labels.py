@@ -10,7 +10,13 @@ from typing import Final
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Apply, Str, Term, builtin, is_builtin, ref
-from tlaverify.search.infer.ic3.vocabulary import Cube, Literal, Predicate, Role, make_cube
+from tlaverify.search.infer.ic3.vocabulary import (
+    CubeLiteral,
+    Predicate,
+    PredicateRole,
+    QuantifiedCube,
+    make_cube,
+)
 
 
 class LabelSets:
@@ -23,7 +29,7 @@ class LabelSets:
         firsts: dict[Term, int] = {}
         for number, predicate in enumerate(predicates):
             if (
-                predicate.role is Role.LATCH
+                predicate.role is PredicateRole.LATCH
                 and is_builtin(predicate.term, "=")
                 and isinstance(predicate.term.args[1], Str)
             ):
@@ -32,24 +38,26 @@ class LabelSets:
                 self._labels[number] = firsts.setdefault(test.args[0], number), frozenset([number])
         self._numbers: Final = {labels: number for number, labels in self._labels.items()}
 
-    def join(self, cubes: Sequence[Cube]) -> dict[Cube, Cube]:
+    def join(self, cubes: Sequence[QuantifiedCube]) -> dict[QuantifiedCube, QuantifiedCube]:
         """For each cube, the one that stands for it."""
         joined = {cube: cube for cube in cubes}
         while True:
-            groups: dict[Cube, dict[Cube, int]] = {}
+            groups: dict[QuantifiedCube, dict[QuantifiedCube, int]] = {}
             for cube in dict.fromkeys(joined.values()):
                 for literal in (one for one in cube.literals if one.predicate in self._labels):
                     # A negative index marks the place of the labels.
-                    blank = Literal(-1 - self._labels[literal.predicate][0], literal.variables)
+                    blank = CubeLiteral(-1 - self._labels[literal.predicate][0], literal.variables)
                     key = make_cube(cube.sorts, (blank if one == literal else one for one in cube.literals))
                     groups.setdefault(key, {})[cube] = literal.predicate
-            key, group = max(groups.items(), key=lambda pair: len(pair[1]), default=(Cube((), ()), {}))
+            key, group = max(
+                groups.items(), key=lambda pair: len(pair[1]), default=(QuantifiedCube((), ()), {})
+            )
             if len(group) < 2:
                 return joined
             united = self._unite([*group.values()])
             new = make_cube(
                 key.sorts,
-                (Literal(united, one.variables) if one.predicate < 0 else one for one in key.literals),
+                (CubeLiteral(united, one.variables) if one.predicate < 0 else one for one in key.literals),
             )
             joined = {cube: new if old in group else old for cube, old in joined.items()}
 

@@ -23,7 +23,7 @@ from tlaverify.kernel.binders import free_variables
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate import values
 from tlaverify.models.evaluate.values import Value
-from tlaverify.search.infer.ic3.layout import Form, Layout
+from tlaverify.search.infer.ic3.layout import PartForm, PartLayout
 
 _MAX_LATCHES: Final = 2_500
 """With more, one lemma takes seconds."""
@@ -31,17 +31,17 @@ _MAX_LATCHES: Final = 2_500
 type _Binding = dict[Symbol, Value]
 
 
-class StatePart(Struct, frozen=True):
-    """A ``Layout`` in one instance.
+class LatchedPart(Struct, frozen=True):
+    """A ``PartLayout`` in one instance.
 
     tests  for each possible value, element or key, the literal that says that it is there.
     parts  the value at each key.
     """
 
-    form: Form
+    form: PartForm
     value: Symbolic
     tests: dict[Value, Lit]
-    parts: dict[Value, StatePart] = field(default_factory=dict)
+    parts: dict[Value, LatchedPart] = field(default_factory=dict)
 
 
 class Latches:
@@ -60,35 +60,37 @@ class Latches:
         self.groups: Final[list[list[Lit]]] = []
         self.facts: Final[list[Lit]] = []
 
-    def make_part(self, layout: Layout, binding: _Binding | None = None, exists: Lit = TRUE) -> StatePart:
+    def make_part(
+        self, layout: PartLayout, binding: _Binding | None = None, exists: Lit = TRUE
+    ) -> LatchedPart:
         instances = {
             value: (number, own) for value, number, own in self._list_instances(layout, binding or {})
         }
-        if layout.form is Form.SCALAR:
+        if layout.form is PartForm.SCALAR:
             return self._make_scalar(list(instances), exists)
-        if layout.form is Form.FUNCTION:
+        if layout.form is PartForm.FUNCTION:
             tests = dict.fromkeys(instances, TRUE)
         else:
             tests = {value: self._add_latch() for value in instances}
             self.facts.extend(self._circuit.or_((exists, -test)) for test in tests.values())
-        if layout.form is Form.SET:
-            return StatePart(layout.form, SymbolicSet(tests), tests)
+        if layout.form is PartForm.SET:
+            return LatchedPart(layout.form, SymbolicSet(tests), tests)
         parts = {
             key: self.make_part(layout.parts[number], own, exists if tests[key] == TRUE else tests[key])
             for key, (number, own) in instances.items()
         }
         items = {key: part.value for key, part in parts.items()}
-        if layout.form is Form.SEQUENCE:
+        if layout.form is PartForm.SEQUENCE:
             self.facts.extend(self._circuit.or_((one, -later)) for one, later in pairwise(tests.values()))
-            return StatePart(layout.form, make_sequence([*items.values()], [*tests.values()]), tests, parts)
+            return LatchedPart(layout.form, make_sequence([*items.values()], [*tests.values()]), tests, parts)
         guards = {key: test for key, test in tests.items() if test != TRUE}
-        return StatePart(layout.form, SymbolicFunction(items, guards), tests, parts)
+        return LatchedPart(layout.form, SymbolicFunction(items, guards), tests, parts)
 
-    def _make_scalar(self, options: Sequence[Value], exists: Lit) -> StatePart:
+    def _make_scalar(self, options: Sequence[Value], exists: Lit) -> LatchedPart:
         if {*options} == {values.TRUE, values.FALSE} and exists == TRUE:
             latch = self._add_latch()
             tests: dict[Value, Lit] = {values.TRUE: latch, values.FALSE: -latch}
-            return StatePart(Form.SCALAR, Choice(tests), tests)
+            return LatchedPart(PartForm.SCALAR, Choice(tests), tests)
         tests = {value: self._add_latch() for value in options}
         group = list(tests.values())
         self.groups.append(group)
@@ -96,7 +98,7 @@ class Latches:
         self.facts.append(self._circuit.iff(exists, self._circuit.or_(group)))
         if exists == TRUE:
             self._circuit.note_cover(group)
-        return StatePart(Form.SCALAR, Choice(tests), tests)
+        return LatchedPart(PartForm.SCALAR, Choice(tests), tests)
 
     def _add_latch(self) -> Lit:
         if len(self.inputs) >= _MAX_LATCHES:
@@ -104,7 +106,7 @@ class Latches:
         self.inputs.append(self._circuit.new_input())
         return self.inputs[-1]
 
-    def _list_instances(self, layout: Layout, binding: _Binding) -> Iterator[tuple[Value, int, _Binding]]:
+    def _list_instances(self, layout: PartLayout, binding: _Binding) -> Iterator[tuple[Value, int, _Binding]]:
         """Each value of a pattern that is in the layout's set, with the pattern's index and its variables."""
         grounder = self._grounder
         members = grounder.value(layout.members, {}, grounder.nowhere) if layout.members else None
@@ -122,7 +124,7 @@ class Latches:
                     yield value, number, own
 
     def assign(
-        self, part: StatePart, value: Symbolic, changes: dict[Lit, Lit], exists: Lit | None = None
+        self, part: LatchedPart, value: Symbolic, changes: dict[Lit, Lit], exists: Lit | None = None
     ) -> Lit:
         """Enter the latches' values for a new value of the part.  Returns whether they can represent it.
 
@@ -132,15 +134,17 @@ class Latches:
             return TRUE
         grounder = self._grounder
         circuit = self._circuit
-        if part.form is Form.SCALAR:
+        if part.form is PartForm.SCALAR:
             tests = {option: grounder.equal(value, option).holds for option in part.tests}
             fits = [circuit.any_case([*tests.values()])]
         else:
-            whole = value if part.form is Form.SET else or_undefined(construct(grounder, "DOMAIN", [value]))
+            whole = (
+                value if part.form is PartForm.SET else or_undefined(construct(grounder, "DOMAIN", [value]))
+            )
             tests = {element: grounder.member(element, whole).holds for element in part.tests}
-            expected = part.tests if part.form is Form.FUNCTION else tests
+            expected = part.tests if part.form is PartForm.FUNCTION else tests
             fits = [grounder.equal(whole, SymbolicSet(expected)).holds]
-        if part.form is Form.SEQUENCE:
+        if part.form is PartForm.SEQUENCE:
             fits += (circuit.or_((one, -later)) for one, later in pairwise(tests.values()))
         for key, latch in part.tests.items():
             new = tests[key] if exists is None else circuit.and_((exists, tests[key]))
@@ -148,7 +152,7 @@ class Latches:
                 changes[latch] = new
             if key in part.parts:
                 entry = or_undefined(construct(grounder, "APPLY", [value, key]))
-                inner = exists if part.form is Form.FUNCTION else new
+                inner = exists if part.form is PartForm.FUNCTION else new
                 fits.append(circuit.or_((-tests[key], self.assign(part.parts[key], entry, changes, inner))))
         return circuit.and_(fits)
 

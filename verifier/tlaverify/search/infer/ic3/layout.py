@@ -7,10 +7,10 @@ from msgspec import Struct
 
 from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.kernel.term import Term, builtin, conjunction, is_builtin, is_builtin_of
-from tlaverify.search.infer.ic3.sorts import Sorts, list_fields
+from tlaverify.search.infer.ic3.sorts import RangeSorts, list_fields
 
 
-class Form(Enum):
+class PartForm(Enum):
     SCALAR = auto()
     """Exactly one instance of the patterns."""
     SET = auto()
@@ -20,7 +20,7 @@ class Form(Enum):
     PARTIAL_FUNCTION = auto()
 
 
-class Layout(Struct, frozen=True):
+class PartLayout(Struct, frozen=True):
     """A part of the state.
 
     path      its term, such as ``queue[p][i].body``.
@@ -30,14 +30,14 @@ class Layout(Struct, frozen=True):
     parts     for each pattern of a key, the value there.
     """
 
-    form: Form
+    form: PartForm
     path: Term
     exists: tuple[Term, ...]
     members: Term | None
     patterns: tuple[Term, ...]
-    parts: tuple[Layout, ...] = ()
+    parts: tuple[PartLayout, ...] = ()
 
-    def walk(self) -> Iterator[Layout]:
+    def walk(self) -> Iterator[PartLayout]:
         """The part, and all parts inside it."""
         yield self
         for part in self.parts:
@@ -45,45 +45,49 @@ class Layout(Struct, frozen=True):
 
     def list_tests(self) -> list[Term]:
         """The formulas of which each latch is an instance."""
-        if self.form is Form.FUNCTION:
+        if self.form is PartForm.FUNCTION:
             return []
-        if self.form is Form.SCALAR:
+        if self.form is PartForm.SCALAR:
             tests = [builtin("=", self.path, pattern) for pattern in self.patterns]
         else:
-            whole = self.path if self.form is Form.SET else builtin("DOMAIN", self.path)
+            whole = self.path if self.form is PartForm.SET else builtin("DOMAIN", self.path)
             tests = [builtin("\\in", pattern, whole) for pattern in self.patterns]
         return [conjunction([*self.exists, test]) for test in tests]
 
 
-def lay_out(sorts: Sorts, path: Term, type_: Term, exists: tuple[Term, ...] = ()) -> Layout:
+def lay_out(sorts: RangeSorts, path: Term, type_: Term, exists: tuple[Term, ...] = ()) -> PartLayout:
     """Raises TooLarge, also for a type whose values have no patterns."""
     head = sorts.strip_filters(type_)
     if is_builtin_of(head, ("RECSET", "\\X")):
         fields = list_fields(head)
         parts = (lay_out(sorts, builtin("APPLY", path, key), own, exists) for key, own in fields.items())
-        return Layout(Form.FUNCTION, path, exists, None, tuple(fields), parts=tuple(parts))
+        return PartLayout(PartForm.FUNCTION, path, exists, None, tuple(fields), parts=tuple(parts))
     if is_builtin(head, "[->]"):
         return _lay_out_entries(
-            sorts, Layout(Form.FUNCTION, path, exists, head.args[0], ()), head, head.args[1]
+            sorts, PartLayout(PartForm.FUNCTION, path, exists, head.args[0], ()), head, head.args[1]
         )
     if is_builtin(head, "Seq"):
-        return _lay_out_entries(sorts, Layout(Form.SEQUENCE, path, exists, None, ()), head, head.args[0])
+        return _lay_out_entries(
+            sorts, PartLayout(PartForm.SEQUENCE, path, exists, None, ()), head, head.args[0]
+        )
     if partial := sorts.match_partial(head):
         keys, values = partial
-        return _lay_out_entries(sorts, Layout(Form.PARTIAL_FUNCTION, path, exists, keys, ()), head, values)
+        return _lay_out_entries(
+            sorts, PartLayout(PartForm.PARTIAL_FUNCTION, path, exists, keys, ()), head, values
+        )
     if is_builtin(head, "SUBSET"):
-        return Layout(Form.SET, path, exists, head.args[0], tuple(sorts.list_patterns(head.args[0])))
+        return PartLayout(PartForm.SET, path, exists, head.args[0], tuple(sorts.list_patterns(head.args[0])))
     if not (patterns := sorts.list_patterns(type_)):
         raise TooLarge
-    return Layout(Form.SCALAR, path, exists, type_, tuple(patterns))
+    return PartLayout(PartForm.SCALAR, path, exists, type_, tuple(patterns))
 
 
-def _lay_out_entries(sorts: Sorts, whole: Layout, functions: Term, values: Term) -> Layout:
+def _lay_out_entries(sorts: RangeSorts, whole: PartLayout, functions: Term, values: Term) -> PartLayout:
     keys = tuple(sorts.list_keys(functions))
     parts = []
     for key in keys:
         exists = whole.exists
-        if whole.form is not Form.FUNCTION:
+        if whole.form is not PartForm.FUNCTION:
             exists = (*exists, builtin("\\in", key, builtin("DOMAIN", whole.path)))
         parts.append(lay_out(sorts, builtin("APPLY", whole.path, key), values, exists))
-    return Layout(whole.form, whole.path, whole.exists, whole.members, keys, parts=tuple(parts))
+    return PartLayout(whole.form, whole.path, whole.exists, whole.members, keys, parts=tuple(parts))

@@ -18,8 +18,8 @@ from tlaverify.encodings.finite.symbolic import UNDEFINED, TooLarge
 from tlaverify.induction.finite.problem import TOO_LARGE
 from tlaverify.kernel.term import Term
 from tlaverify.search.infer.ic3.gates import Indices, charge_words
-from tlaverify.search.infer.ic3.states import StateSpace
-from tlaverify.search.infer.ic3.vocabulary import Cube, Literal, Predicate, Role
+from tlaverify.search.infer.ic3.states import LatchSpace
+from tlaverify.search.infer.ic3.vocabulary import CubeLiteral, Predicate, PredicateRole, QuantifiedCube
 
 _MAX_ROWS: Final = 100_000
 """The instances of one cube.  Each is a clause for the solver."""
@@ -37,7 +37,7 @@ class GroundLiterals:
     offsets  for each predicate, its first ground literal.
     """
 
-    def __init__(self, states: StateSpace) -> None:
+    def __init__(self, states: LatchSpace) -> None:
         self.states: Final = states
         self.vocabulary: Final = states.blueprint.vocabulary
         self.predicates: Final = self.vocabulary.predicates
@@ -64,7 +64,7 @@ class GroundLiterals:
             index = index * size + place
         return self.offsets[number] + index
 
-    def locate(self, literal: Literal, rows: Indices) -> Indices:
+    def locate(self, literal: CubeLiteral, rows: Indices) -> Indices:
         """For each row of values of the variables, the place of the literal among its predicate's."""
         index = np.zeros(len(rows), np.intp)
         for size, variable in zip(self.shapes[literal.predicate], literal.variables, strict=True):
@@ -115,7 +115,7 @@ class GroundLiterals:
         self._nodes[self._join(number, places)] = -truth.fails
         self._nodes[self._join(predicate.opposite, places)] = -truth.holds
 
-    def test_side(self, literal: Literal, rows: Indices) -> NDArray[np.bool_]:
+    def test_side(self, literal: CubeLiteral, rows: Indices) -> NDArray[np.bool_]:
         """For each row, whether a side condition is true."""
         number = literal.predicate
         if number not in self._truths:
@@ -123,7 +123,7 @@ class GroundLiterals:
         return self._truths[number][self.locate(literal, rows)]
 
     def extend_rows(
-        self, cube: Cube, rows: Indices, bound: set[int], variable: int
+        self, cube: QuantifiedCube, rows: Indices, bound: set[int], variable: int
     ) -> tuple[Indices, Indices]:
         """Give one more variable each value that the side conditions allow.  Raises TooLarge.
 
@@ -145,7 +145,7 @@ class GroundLiterals:
         charge_words(4 * rows.size, 2)
         return rows, origins
 
-    def begin_rows(self, cube: Cube) -> Indices:
+    def begin_rows(self, cube: QuantifiedCube) -> Indices:
         """One row without values, unless a side condition without variables is false."""
         rows = np.zeros((1, len(cube.sorts)), np.intp)
         for literal in cube.literals:
@@ -153,7 +153,7 @@ class GroundLiterals:
                 rows = rows[self.test_side(literal, rows)]
         return rows
 
-    def list_instances(self, cube: Cube, one_of_each_orbit: bool = False) -> Indices:
+    def list_instances(self, cube: QuantifiedCube, one_of_each_orbit: bool = False) -> Indices:
         """A row of ground literals for each instance, without the side conditions.  Raises TooLarge."""
         rows = self.begin_rows(cube)
         bound: set[int] = set()
@@ -181,7 +181,9 @@ class GroundLiterals:
             allowed |= (earlier[:, 0] == group) & (earlier[:, 1] + 1 >= place)
         return np.asarray(allowed)
 
-    def quantify(self, literals: Iterable[int], with_sides: bool = False) -> tuple[Cube, list[Element]]:
+    def quantify(
+        self, literals: Iterable[int], with_sides: bool = False
+    ) -> tuple[QuantifiedCube, list[Element]]:
         """The cube with a variable for each value in the literals, and these values.  The variables differ.
 
         with_sides  whether to add all side conditions that the values satisfy.
@@ -190,22 +192,22 @@ class GroundLiterals:
         own = []
         for number, places in map(self.split, sorted(literals)):
             pairs = zip(self.predicates[number].sorts, places, strict=True)
-            own.append(Literal(number, tuple(elements.setdefault(pair, len(elements)) for pair in pairs)))
+            own.append(CubeLiteral(number, tuple(elements.setdefault(pair, len(elements)) for pair in pairs)))
         sorts = tuple(sort for sort, _ in elements)
         own += self.vocabulary.list_distinct(sorts)
         if with_sides:
             own += self._list_true_sides([*elements])
-        return Cube(sorts, tuple(dict.fromkeys(own))), [*elements]
+        return QuantifiedCube(sorts, tuple(dict.fromkeys(own))), [*elements]
 
-    def _list_true_sides(self, elements: Sequence[Element]) -> list[Literal]:
+    def _list_true_sides(self, elements: Sequence[Element]) -> list[CubeLiteral]:
         row = np.array([[place for _, place in elements]], np.intp)
         found = []
         for number, predicate in enumerate(self.predicates):
-            is_pin = predicate.role is Role.PIN and number < predicate.opposite
-            if not predicate.sorts or not (is_pin or predicate.role is Role.SIDE):
+            is_pin = predicate.role is PredicateRole.PIN and number < predicate.opposite
+            if not predicate.sorts or not (is_pin or predicate.role is PredicateRole.SIDE):
                 continue
             columns = ([v for v, (own, _) in enumerate(elements) if own == sort] for sort in predicate.sorts)
-            for literal in (Literal(number, variables) for variables in product(*columns)):
+            for literal in (CubeLiteral(number, variables) for variables in product(*columns)):
                 if self.test_side(literal, row)[0] and not self._truths[number].all():
                     found.append(literal)
         return found

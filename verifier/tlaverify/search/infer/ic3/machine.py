@@ -6,13 +6,13 @@ from typing import Final
 from tlaverify.encodings.finite.circuit import Assignment, Lit
 from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.kernel.term import Term
-from tlaverify.search.infer.ic3.actions import GroundAction
-from tlaverify.search.infer.ic3.gates import Substitution
+from tlaverify.search.infer.ic3.actions import GroundCase
+from tlaverify.search.infer.ic3.gates import InputSubstitution
 from tlaverify.search.infer.ic3.latches import state_at_most_one
-from tlaverify.search.infer.ic3.states import StateSpace
+from tlaverify.search.infer.ic3.states import LatchSpace
 
 
-class Machine:
+class CircuitMachine:
     """The steps between the states.
 
     selectors  an input for each action, which says that the step takes it.
@@ -22,7 +22,7 @@ class Machine:
     escapes    that the selected action escapes.  The next state then means nothing.
     """
 
-    def __init__(self, states: StateSpace, actions: Sequence[GroundAction]) -> None:
+    def __init__(self, states: LatchSpace, actions: Sequence[GroundCase]) -> None:
         self.states: Final = states
         self.circuit: Final = states.circuit
         self.actions: Final = actions
@@ -39,7 +39,7 @@ class Machine:
             -selector for selector, action in selected if not action.is_first
         )
         self.following: Final = self._join_changes()
-        self.prime: Final = Substitution(circuit, self.following).apply
+        self.prime: Final = InputSubstitution(circuit, self.following).apply
 
     def _join_changes(self) -> dict[Lit, Lit]:
         circuit = self.circuit
@@ -67,5 +67,5 @@ class Machine:
         after = {v: maker.make_part(states.blueprint.layouts[v]).value for v in states.blueprint.types}
         frame = SymbolicFrame(states.now.state, SymbolicFrame(after, None))
         values = (self.following[latch] for latch in states.latches if latch not in states.frozen)
-        primed = Substitution(self.circuit, dict(zip(maker.inputs, values, strict=True)))
+        primed = InputSubstitution(self.circuit, dict(zip(maker.inputs, values, strict=True)))
         return primed.apply(states.grounder.formula(formula, {}, frame).holds)

@@ -15,10 +15,16 @@ from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.shapes import is_declared
 from tlaverify.kernel.term import Apply, Num, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.search.infer.ic3.layout import Form, Layout
-from tlaverify.search.infer.ic3.sorts import Sorts
+from tlaverify.search.infer.ic3.layout import PartForm, PartLayout
+from tlaverify.search.infer.ic3.sorts import RangeSorts
 from tlaverify.search.infer.ic3.text_atoms import TextAtoms
-from tlaverify.search.infer.ic3.vocabulary import COMPARISON_COST, PART_COST, SIDE_COST, Role, Vocabulary
+from tlaverify.search.infer.ic3.vocabulary import (
+    COMPARISON_COST,
+    PART_COST,
+    SIDE_COST,
+    PredicateRole,
+    PredicateVocabulary,
+)
 
 _PIN_COST: Final = 300
 _PINNED: Final = (builtin("-.", Num(1)), *map(Num, range(17)))
@@ -28,7 +34,7 @@ _PINNED: Final = (builtin("-.", Num(1)), *map(Num, range(17)))
 class NumberKinds:
     """A kind is a class of sorts, numeric constants, and operators such as Cardinality."""
 
-    def __init__(self, sorts: Sorts, text: TextAtoms) -> None:
+    def __init__(self, sorts: RangeSorts, text: TextAtoms) -> None:
         self._sorts: Final = sorts
         self._parents: Final[dict[Term, Term]] = {}
         numeric = [sort for sort in sorts.used if sort != INDICES and sorts.is_number(sort)]
@@ -84,7 +90,7 @@ class NumberKinds:
 
 
 def add_number_atoms(
-    vocabulary: Vocabulary, parts: Sequence[Layout], text: TextAtoms, numerals: Sequence[Num]
+    vocabulary: PredicateVocabulary, parts: Sequence[PartLayout], text: TextAtoms, numerals: Sequence[Num]
 ) -> None:
     sorts = vocabulary.sorts
     kinds = NumberKinds(sorts, text)
@@ -100,13 +106,13 @@ def add_number_atoms(
         for numeral in numerals:
             vocabulary.add_atom(builtin("=", one, numeral), SIDE_COST + PART_COST)
         for pin in _PINNED:
-            vocabulary.add_atom(builtin("=", one, pin), _PIN_COST, Role.PIN)
+            vocabulary.add_atom(builtin("=", one, pin), _PIN_COST, PredicateRole.PIN)
 
-    scalars = [part for part in parts if part.form is Form.SCALAR]
+    scalars = [part for part in parts if part.form is PartForm.SCALAR]
     stored = [
         part.path for part in scalars if any(map(sorts.is_number, sorts.list_variable_sorts(part.patterns)))
     ]
-    stored += (builtin("Len", part.path) for part in parts if part.form is Form.SEQUENCE)
+    stored += (builtin("Len", part.path) for part in parts if part.form is PartForm.SEQUENCE)
     # A stored number is compared with a variable only if such variables select a message or an entry.
     keys = (pattern for part in parts if part.path not in stored for pattern in part.patterns)
     selecting = {sorts.of[variable] for key in keys for variable in free_variables(key)}

@@ -9,7 +9,7 @@ import numpy as np
 from tlaverify.encodings.finite.symbolic import TooLarge
 from tlaverify.search.infer.ic3.gates import WORD, Indices, Layers, charge_words
 from tlaverify.search.infer.ic3.literals import Element, GroundLiterals
-from tlaverify.search.infer.ic3.vocabulary import Role
+from tlaverify.search.infer.ic3.vocabulary import PredicateRole
 
 _MAX_ATOMS: Final = 16_000
 _MAX_CLAUSES: Final = 24_000
@@ -33,7 +33,9 @@ class Offer:
         counts = [prod(literals.shapes[number]) for number in numbers]
         self.ground: Final = np.concatenate([np.arange(*literals.offsets[n : n + 2]) for n in numbers])
         self.costs: Final = np.repeat([literals.predicates[number].cost for number in numbers], counts)
-        self.is_latch: Final = np.repeat([literals.predicates[n].role is Role.LATCH for n in numbers], counts)
+        self.is_latch: Final = np.repeat(
+            [literals.predicates[n].role is PredicateRole.LATCH for n in numbers], counts
+        )
         self._bases: Final = np.repeat(np.cumsum([0, *counts[:-1]]), counts)
         width = max(len(literals.shapes[number]) for number in numbers)
         self._arguments: Final = np.full((width, len(self.ground)), self._count, np.intp)
@@ -69,13 +71,14 @@ def _select_predicates(literals: GroundLiterals) -> list[int]:
     chosen = []
     room = {True: _MAX_ATOMS, False: _MAX_CLAUSES}
     for number in sorted(
-        range(len(predicates)), key=lambda n: (predicates[n].role is not Role.LATCH, predicates[n].cost)
+        range(len(predicates)),
+        key=lambda n: (predicates[n].role is not PredicateRole.LATCH, predicates[n].cost),
     ):
         predicate = predicates[number]
         count = prod(literals.shapes[number])
         is_atom = predicate.term is not None
-        is_offered = predicate.role in (Role.STATE, Role.SIDE) and count <= room[is_atom]
-        if count and (is_offered or predicate.role is Role.LATCH):
+        is_offered = predicate.role in (PredicateRole.STATE, PredicateRole.SIDE) and count <= room[is_atom]
+        if count and (is_offered or predicate.role is PredicateRole.LATCH):
             chosen.append(number)
             room[is_atom] -= count
     if not chosen:

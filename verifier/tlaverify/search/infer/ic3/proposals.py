@@ -19,8 +19,15 @@ from tlaverify.search.infer.ic3.beam import MAX_COST, Beam
 from tlaverify.search.infer.ic3.gates import ONES, WORD, Indices, Words, charge_words, pack_states, to_words
 from tlaverify.search.infer.ic3.literals import Element, GroundLiterals
 from tlaverify.search.infer.ic3.offer import Offer
-from tlaverify.search.infer.ic3.samples import Example, Samples
-from tlaverify.search.infer.ic3.vocabulary import PLAIN_COST, VARIABLE_COST, Cube, Literal, Role, make_cube
+from tlaverify.search.infer.ic3.samples import Example, SampledLatches
+from tlaverify.search.infer.ic3.vocabulary import (
+    PLAIN_COST,
+    VARIABLE_COST,
+    CubeLiteral,
+    PredicateRole,
+    QuantifiedCube,
+    make_cube,
+)
 
 _FIRST_WORDS: Final = 32
 _MAX_WORDS: Final = 128
@@ -44,7 +51,7 @@ class Description(NamedTuple):
 class Proposer:
     """Makes the proposals for one instance.  All goals share what it has learned."""
 
-    def __init__(self, literals: GroundLiterals, samples: Samples, chance: Random) -> None:
+    def __init__(self, literals: GroundLiterals, samples: SampledLatches, chance: Random) -> None:
         self._literals: Final = literals
         self._samples: Final = samples
         self._chance: Final = chance
@@ -102,9 +109,11 @@ class Proposer:
             np.flatnonzero(is_cause), np.flatnonzero((truth[:, 0] & np.uint64(1) != 0) & ~is_cause)
         )
 
-    def propose(self, description: Description, rejected: Container[Cube] = ()) -> Cube | None:
+    def propose(
+        self, description: Description, rejected: Container[QuantifiedCube] = ()
+    ) -> QuantifiedCube | None:
         """The cheapest cube that is found to have no example."""
-        found: dict[Cube, int] = {}
+        found: dict[QuantifiedCube, int] = {}
         for _ in range(_MAX_RESTARTS):
             if self._search(description, rejected, found):
                 break
@@ -114,7 +123,9 @@ class Proposer:
         general = self._split_variables(best)
         return best if general in rejected else general
 
-    def _search(self, description: Description, rejected: Container[Cube], found: dict[Cube, int]) -> bool:
+    def _search(
+        self, description: Description, rejected: Container[QuantifiedCube], found: dict[QuantifiedCube, int]
+    ) -> bool:
         """Add cubes with their costs.  Returns False if the table has changed too much to go on."""
         vocabulary = self._literals.vocabulary
         refuted = 0
@@ -152,24 +163,28 @@ class Proposer:
         charge_words(60 * len(both), 3)
         return Description(both[kept[~is_other[kept]]], both[kept[is_other[kept]]])
 
-    def _generalise(self, cube: Cube) -> Cube:
+    def _generalise(self, cube: QuantifiedCube) -> QuantifiedCube:
         """Let variables be equal where the samples allow it."""
         vocabulary = self._literals.vocabulary
         for literal in vocabulary.list_distinct(cube.sorts):
             others = tuple(one for one in cube.literals if one != literal)
             # The cube is known to have no example in which the two differ.
-            equal = Literal(vocabulary.predicates[literal.predicate].opposite, literal.variables)
+            equal = CubeLiteral(vocabulary.predicates[literal.predicate].opposite, literal.variables)
             with suppress(TooLarge):
-                if self._samples.find_example(Cube(cube.sorts, (*others, equal))) is None:
-                    cube = Cube(cube.sorts, others)
+                if self._samples.find_example(QuantifiedCube(cube.sorts, (*others, equal))) is None:
+                    cube = QuantifiedCube(cube.sorts, others)
         return make_cube(*cube)
 
-    def _split_variables(self, cube: Cube) -> Cube:
+    def _split_variables(self, cube: QuantifiedCube) -> QuantifiedCube:
         """Give an argument its own variable where the samples allow it.  Two may be equal by accident."""
         predicates = self._literals.predicates
         literals = list(cube.literals)
         sorts = cube.sorts
-        binding = [n for n, one in enumerate(literals) if predicates[one.predicate].role is not Role.DISTINCT]
+        binding = [
+            n
+            for n, one in enumerate(literals)
+            if predicates[one.predicate].role is not PredicateRole.DISTINCT
+        ]
         for number in binding:
             for place, variable in enumerate(literals[number].variables):
                 # With more variables than values, a cube can be false for lack of room.
@@ -178,9 +193,12 @@ class Proposer:
                     continue
                 predicate, old = literals[number]
                 changed = [*literals]
-                changed[number] = Literal(predicate, (*old[:place], len(sorts), *old[place + 1 :]))
+                changed[number] = CubeLiteral(predicate, (*old[:place], len(sorts), *old[place + 1 :]))
                 with suppress(TooLarge):
-                    if self._samples.find_example(Cube((*sorts, sorts[variable]), tuple(changed))) is None:
+                    if (
+                        self._samples.find_example(QuantifiedCube((*sorts, sorts[variable]), tuple(changed)))
+                        is None
+                    ):
                         literals = changed
                         sorts = (*sorts, sorts[variable])
         return make_cube(sorts, literals)

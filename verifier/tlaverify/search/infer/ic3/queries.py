@@ -10,15 +10,15 @@ from tlaverify.kernel.term import Term
 from tlaverify.search.infer.ic3.clauses import ClauseSolver, Switch
 from tlaverify.search.infer.ic3.gates import Indices
 from tlaverify.search.infer.ic3.literals import GroundLiterals
-from tlaverify.search.infer.ic3.machine import Machine
-from tlaverify.search.infer.ic3.vocabulary import Cube
-from tlaverify.search.infer.ic3.walks import Step
+from tlaverify.search.infer.ic3.machine import CircuitMachine
+from tlaverify.search.infer.ic3.vocabulary import QuantifiedCube
+from tlaverify.search.infer.ic3.walks import CircuitStep
 
-type Premise = Cube | Term
+type Premise = QuantifiedCube | Term
 """A lemma, or an invariant that is proved already."""
 
 
-class Claim(NamedTuple):
+class CircuitClaim(NamedTuple):
     """What is to be proved.
 
     steps   actions that all steps must satisfy.
@@ -32,7 +32,7 @@ class Claim(NamedTuple):
     proved: Sequence[Term] = ()
 
 
-class Entry(NamedTuple):
+class EnteringStep(NamedTuple):
     """A step into some bad states.
 
     state   each latch or its negation, before the step.
@@ -40,7 +40,7 @@ class Entry(NamedTuple):
     """
 
     state: list[Lit]
-    step: Step
+    step: CircuitStep
     target: list[Lit]
 
 
@@ -50,7 +50,7 @@ class Queries:
     good  that the current state satisfies the goal and the types.
     """
 
-    def __init__(self, machine: Machine, literals: GroundLiterals, claim: Claim) -> None:
+    def __init__(self, machine: CircuitMachine, literals: GroundLiterals, claim: CircuitClaim) -> None:
         self.machine: Final = machine
         self.literals: Final = literals
         states = machine.states
@@ -67,7 +67,7 @@ class Queries:
         )
         self._switches: Final[dict[Premise, Switch]] = {}
         self._premises: Final[dict[Switch, Premise]] = {}
-        self._entries: Final[dict[Cube, tuple[Switch, dict[Switch, list[int]]]]] = {}
+        self._entries: Final[dict[QuantifiedCube, tuple[Switch, dict[Switch, list[int]]]]] = {}
         self._grouped: Final = {latch for group in states.maker.groups for latch in group}
         self._selectors: Final = list(map(self._solver.translate, machine.selectors))
         self.proved: Final = [formula for formula in claim.proved if self._assume(formula)]
@@ -92,7 +92,7 @@ class Queries:
         variables = list(map(self._solver.translate, map(self.machine.prime, nodes) if is_next else nodes))
         return np.array(variables, np.intp)[places].reshape(instances.shape)
 
-    def install(self, cube: Cube) -> None:
+    def install(self, cube: QuantifiedCube) -> None:
         """Allow the lemma as a premise."""
         if cube not in self._switches:
             clauses = -self._translate(self.literals.list_instances(cube), False)
@@ -117,7 +117,7 @@ class Queries:
             return None
         return self._solver.read(self.machine.states.latches)
 
-    def find_initial_example(self, cube: Cube) -> list[Lit] | None:
+    def find_initial_example(self, cube: QuantifiedCube) -> list[Lit] | None:
         rows = self._translate(self.literals.list_instances(cube, True), False).tolist()
         switch, cases = self._offer_cases([[[variable] for variable in row] for row in rows])
         found = self._find_state(None, [switch])
@@ -133,7 +133,9 @@ class Queries:
         solver.add_clauses([[-switch, *own], *([-one, switch] for one in own)])
         return switch, own
 
-    def find_entry(self, cube: Cube | None, premises: Collection[Premise] | None) -> Entry | set[Premise]:
+    def find_entry(
+        self, cube: QuantifiedCube | None, premises: Collection[Premise] | None
+    ) -> EnteringStep | set[Premise]:
         """A step from a state of the premises that makes a lemma false, or else the premises that exclude it.
 
         cube      None for the claim.
@@ -148,7 +150,7 @@ class Queries:
             return self._read_entry([breaks]) if is_found else self._read_premises()
         switch, cases = self._entries.get(cube) or self._offer_entries(cube)
         assumed = map(solver.translate, (machine.step, -machine.escapes))
-        found: Entry | set[Premise]
+        found: EnteringStep | set[Premise]
         if solver.solve([*assumed, switch, *self._list_premises(premises)]):
             instance = next(own for one, own in cases.items() if solver.is_true(one))
             nodes = map(self.literals.get_node, instance)
@@ -161,7 +163,7 @@ class Queries:
             solver.add_clauses([[-switch]])
         return found
 
-    def find_premises_of_types(self, lemmas: Collection[Cube]) -> set[Premise] | None:
+    def find_premises_of_types(self, lemmas: Collection[QuantifiedCube]) -> set[Premise] | None:
         """Those that keep the steps within the types, with the goal.  None if the types need nothing."""
         machine = self.machine
         breaks = machine.circuit.or_((machine.escapes, -machine.prime(self._typed)))
@@ -174,7 +176,7 @@ class Queries:
             else self._read_premises()
         )
 
-    def _offer_entries(self, cube: Cube) -> tuple[Switch, dict[Switch, list[int]]]:
+    def _offer_entries(self, cube: QuantifiedCube) -> tuple[Switch, dict[Switch, list[int]]]:
         instances = self.literals.list_instances(cube, True)
         before = (-self._translate(instances, False)).tolist()
         after = self._translate(instances, True).tolist()
@@ -182,7 +184,9 @@ class Queries:
         switch, own = self._offer_cases(cases)
         return switch, dict(zip(own, instances.tolist(), strict=True))
 
-    def find_predecessor(self, latches: Sequence[Lit], premises: Collection[Premise] | None) -> Entry | None:
+    def find_predecessor(
+        self, latches: Sequence[Lit], premises: Collection[Premise] | None
+    ) -> EnteringStep | None:
         """A step into the states in which these latches have their values."""
         machine = self.machine
         solver = self._solver
@@ -219,13 +223,13 @@ class Queries:
     def _read_premises(self) -> set[Premise]:
         return {self._premises[one] for one in self._solver.read_core() if one in self._premises}
 
-    def _read_entry(self, target: list[Lit]) -> Entry:
+    def _read_entry(self, target: list[Lit]) -> EnteringStep:
         solver = self._solver
         action = next(number for number, selector in enumerate(self._selectors) if solver.is_true(selector))
         inputs = frozenset(lit for lit in solver.read(self.machine.actions[action].inputs) if lit > 0)
-        return Entry(solver.read(self.machine.states.latches), Step(action, inputs), target)
+        return EnteringStep(solver.read(self.machine.states.latches), CircuitStep(action, inputs), target)
 
-    def find_causes(self, entry: Entry) -> list[Lit]:
+    def find_causes(self, entry: EnteringStep) -> list[Lit]:
         """The latches whose values suffice for the bad step, with those of all unknown constants.
 
         Source: H. Chockler et al., "Incremental formal verification of hardware", FMCAD 2011.

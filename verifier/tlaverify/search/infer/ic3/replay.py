@@ -15,19 +15,19 @@ from tlaverify.models.states.assuming import continuations
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, action_between
-from tlaverify.search.infer.ic3.gates import Program
-from tlaverify.search.infer.ic3.machine import Machine
-from tlaverify.search.infer.ic3.walks import Path, Step, Walker
+from tlaverify.search.infer.ic3.gates import GateProgram
+from tlaverify.search.infer.ic3.machine import CircuitMachine
+from tlaverify.search.infer.ic3.walks import CircuitPath, CircuitStep, Walker
 
 
-def shorten_path(walker: Walker, path: Path, good: Lit) -> Path:
+def shorten_path(walker: Walker, path: CircuitPath, good: Lit) -> CircuitPath:
     """Leave out steps, first many at once, as long as the path reaches a state that is not good."""
     machine = walker.machine
-    test = Program(machine.circuit, [good])
+    test = GateProgram(machine.circuit, [good])
     start = {TRUE: 1, **dict.fromkeys(machine.circuit.inputs, 0)}
     start.update((latch, 1) for latch in path.start if latch > 0)
 
-    def run(steps: Sequence[Step]) -> list[Step] | None:
+    def run(steps: Sequence[CircuitStep]) -> list[CircuitStep] | None:
         """The steps that are enabled in their turn, if they end in a bad state."""
         values = dict(start)
         taken = []
@@ -47,17 +47,17 @@ def shorten_path(walker: Walker, path: Path, good: Lit) -> Path:
             steps = steps if shorter is None else shorter
             end = min(end - size, len(steps))
         size //= 2
-    return Path(path.start, tuple(steps))
+    return CircuitPath(path.start, tuple(steps))
 
 
-def list_states(machine: Machine, path: Path) -> list[frozenset[Lit]]:
+def list_states(machine: CircuitMachine, path: CircuitPath) -> list[frozenset[Lit]]:
     states = [path.start]
     for step in path.steps:
         states.append(frozenset(machine.follow(states[-1], *step)))
     return states
 
 
-def find_untyped(machine: Machine, path: Path) -> list[Symbol]:
+def find_untyped(machine: CircuitMachine, path: CircuitPath) -> list[Symbol]:
     """The variables that the path takes out of their types."""
     states = list_states(machine, path)
     if path.steps:
@@ -69,7 +69,7 @@ def find_untyped(machine: Machine, path: Path) -> list[Symbol]:
     return [variable for variable, typed in machine.states.typed.items() if not model.holds(typed)]
 
 
-def replay_path(machine: Machine, path: Path, goal: Term) -> Trace | None:
+def replay_path(machine: CircuitMachine, path: CircuitPath, goal: Term) -> Trace | None:
     """The behaviour up to its first state in which the goal is false; None unless the evaluator agrees."""
     space = machine.states
     sized = space.sized

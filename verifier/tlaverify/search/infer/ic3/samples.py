@@ -17,7 +17,7 @@ from tlaverify.search.infer.ic3.gates import (
     unpack_states,
 )
 from tlaverify.search.infer.ic3.literals import GroundLiterals
-from tlaverify.search.infer.ic3.vocabulary import Cube
+from tlaverify.search.infer.ic3.vocabulary import QuantifiedCube
 from tlaverify.search.infer.ic3.walks import Bits, Walker
 
 _FIRST_STATES: Final = 32 * WORD
@@ -51,7 +51,7 @@ class _Block:
             self._columns[predicate] = self._programs[predicate].run(self.latches)
         return self._columns[predicate]
 
-    def find_example(self, cube: Cube, words: slice) -> Example | None:
+    def find_example(self, cube: QuantifiedCube, words: slice) -> Example | None:
         """Join the literals one by one, and drop the values for which no state is left."""
         literals = self._literals
         rows = literals.begin_rows(cube)
@@ -84,7 +84,7 @@ class _Block:
         return Example(rows[0].tolist(), states[unpack_states(own[used]).astype(np.bool_)])
 
 
-class Samples:
+class SampledLatches:
     """The states of the walks, and those that the search has found to be reachable since."""
 
     def __init__(self, literals: GroundLiterals, walker: Walker, states: Bits, chance: Random) -> None:
@@ -94,10 +94,10 @@ class Samples:
         self.shuffled: Final = pack_states(states[chance.sample(range(len(states)), len(states))])
         """A row of words for each latch."""
         self._blocks: Final = [_Block(literals, self.shuffled, self._programs)]
-        self._tested: Final[dict[Cube, int]] = {}
+        self._tested: Final[dict[QuantifiedCube, int]] = {}
         """The number of blocks in which a cube has no example."""
 
-    def find_example(self, cube: Cube) -> Example | None:
+    def find_example(self, cube: QuantifiedCube) -> Example | None:
         """Raises TooLarge for a cube with too many instances."""
         for number in range(self._tested.get(cube, 0), len(self._blocks)):
             block = self._blocks[number]

@@ -30,12 +30,12 @@ from tlaverify.search.infer.ic3.circuits import Circuits, InstanceCircuit
 from tlaverify.search.infer.ic3.clauses import GaveUp
 from tlaverify.search.infer.ic3.frames import Frames, Reachable
 from tlaverify.search.infer.ic3.growth import Growth
-from tlaverify.search.infer.ic3.queries import Claim, Entry, Premise, Queries
+from tlaverify.search.infer.ic3.queries import CircuitClaim, EnteringStep, Premise, Queries
 from tlaverify.search.infer.ic3.replay import find_untyped, replay_path, shorten_path
-from tlaverify.search.infer.ic3.statement import Writer
+from tlaverify.search.infer.ic3.statement import LemmaWriter
 from tlaverify.search.infer.ic3.support import Graph, Supports
-from tlaverify.search.infer.ic3.vocabulary import Cube
-from tlaverify.search.infer.ic3.walks import Path
+from tlaverify.search.infer.ic3.vocabulary import QuantifiedCube
+from tlaverify.search.infer.ic3.walks import CircuitPath
 
 _MAX_RETYPINGS: Final = 8
 _MAX_INSTANCES: Final = 12
@@ -45,7 +45,7 @@ _MAX_PINNED: Final = 2
 _FAILURES: Final = (GaveUp, NotExplored, *TOO_LARGE)
 
 
-class Lemmas(Struct, frozen=True):
+class GuessedLemmas(Struct, frozen=True):
     """A guess that the goal, the types and these lemmas are inductive together.
 
     premises   for the goal (None), each new lemma and perhaps the types, the lemmas that it seems to need.
@@ -71,7 +71,7 @@ class NoLemmas(Enum):
     EXHAUSTED = auto()
 
 
-type _Steps[T] = Generator[Lemmas | None, None, T]
+type _Steps[T] = Generator[GuessedLemmas | None, None, T]
 type SharedCircuits = dict[Hashable, Circuits | None]
 """None for variables and types that have no circuit."""
 
@@ -101,7 +101,7 @@ class Ic3Search:
         self._refuting: Mapping[Symbol, Value] | None = None
         self._circuit: InstanceCircuit | None = None
         self._frames: Frames | None = None
-        self._writer: Writer | None = None
+        self._writer: LemmaWriter | None = None
         self.sufficient: list[Term] = []
         """The lemmas that have made the goal inductive in the last instance."""
         self._steps: Final = self._search()
@@ -124,7 +124,7 @@ class Ic3Search:
             return []
         return list(dict.fromkeys(self._writer.state_all(self._frames.list_useful()).values()))
 
-    def advance(self, proved: Sequence[Term], seconds: float) -> Lemmas | Trace | NoLemmas:
+    def advance(self, proved: Sequence[Term], seconds: float) -> GuessedLemmas | Trace | NoLemmas:
         """Go on for about so many nominal seconds.  A trace violates the goal.
 
         proved  the invariants that lemmas may rest on.
@@ -192,13 +192,13 @@ class Ic3Search:
             raise GaveUp
         return circuits
 
-    def _replay(self, circuit: InstanceCircuit, path: Path) -> Trace | None:
+    def _replay(self, circuit: InstanceCircuit, path: CircuitPath) -> Trace | None:
         goal = self._problem.goal
         shorter = shorten_path(circuit.walker, path, -circuit.states.ground(goal).fails)
         return replay_path(circuit.machine, shorter, goal)
 
     def _grow(self, growth: Growth, typing: Typing) -> _Steps[None]:
-        self._writer = Writer(self._problem.system, growth.circuits.blueprint.vocabulary, self._taken)
+        self._writer = LemmaWriter(self._problem.system, growth.circuits.blueprint.vocabulary, self._taken)
         seeds = growth.circuits.seeds.get(self._problem.searched, [])
         pinned = 0
         for _ in range(_MAX_INSTANCES):
@@ -233,16 +233,18 @@ class Ic3Search:
         problem = self._problem
         proved = list(filter(circuit.states.blueprint.system.has_variables_of, self._proved))
         return Queries(
-            circuit.machine, circuit.literals, Claim(problem.searched, problem.steps, typing.facts, proved)
+            circuit.machine,
+            circuit.literals,
+            CircuitClaim(problem.searched, problem.steps, typing.facts, proved),
         )
 
     def _solve(
         self,
         circuit: InstanceCircuit,
         typing: Typing,
-        seeds: Sequence[Cube],
+        seeds: Sequence[QuantifiedCube],
         larger: InstanceCircuit | None = None,
-    ) -> _Steps[tuple[Queries, list[Cube], Graph]]:
+    ) -> _Steps[tuple[Queries, list[QuantifiedCube], Graph]]:
         """All lemmas that are inductive in the instance, and the few that the goal needs.
 
         larger  an instance whose samples the lemmas must admit, too.
@@ -285,7 +287,7 @@ class Ic3Search:
             yield None
         return None
 
-    def _write_lemmas(self, graph: Graph, typing: Typing, queries: Queries) -> Lemmas:
+    def _write_lemmas(self, graph: Graph, typing: Typing, queries: Queries) -> GuessedLemmas:
         assert self._writer is not None
         cubes = [cube for cube in graph if cube is not None]
         formulas = self._writer.state_all(cubes)
@@ -299,28 +301,28 @@ class Ic3Search:
             rows.append((typing.formula, [one for one in known if one in core]))
         premises: dict[Term | None, list[Term]] = {}
         for row, own in rows:
-            stated = (formulas[one] if isinstance(one, Cube) else one for one in own)
+            stated = (formulas[one] if isinstance(one, QuantifiedCube) else one for one in own)
             premises[row] = [one for one in dict.fromkeys([*premises.get(row, ()), *stated]) if one != row]
         families = {}
         with suppress(NotExplored):
             instances = [queries.machine.states.sized.instance]
             families = guess_facts_for_lemmas(instances, [*formulas.values()])
             families |= guess_family_operator_facts(instances, typing.types)
-        return Lemmas(typing, premises, families, _find_reasons(graph, formulas, queries))
+        return GuessedLemmas(typing, premises, families, _find_reasons(graph, formulas, queries))
 
 
 def _find_reasons(
-    graph: Graph, formulas: Mapping[Cube, Term], queries: Queries
+    graph: Graph, formulas: Mapping[QuantifiedCube, Term], queries: Queries
 ) -> dict[tuple[Term, Term | None], str]:
     machine = queries.machine
     reasons = {}
     for target, premises in graph.items():
-        own = [one for one in (*premises, target) if isinstance(one, Cube)]
+        own = [one for one in (*premises, target) if isinstance(one, QuantifiedCube)]
         for lemma in own:
             pair = formulas[lemma], formulas[target] if target else None
             if pair[0] != pair[1] and pair not in reasons:
                 entry = queries.find_entry(target, [one for one in own if one != lemma])
-                if isinstance(entry, Entry):
+                if isinstance(entry, EnteringStep):
                     reasons[pair] = machine.states.blueprint.system.actions[
                         machine.actions[entry.step.action].action
                     ].name

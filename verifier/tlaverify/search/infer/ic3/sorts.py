@@ -40,7 +40,7 @@ _MAX_PATTERNS: Final = 256
 """Each combination of labels in a record is a pattern, and each pattern gives several atoms."""
 
 
-class Sorts:
+class RangeSorts:
     """The sorts of one system.
 
     types         those of the variables, and of the constants whose values are unknown.

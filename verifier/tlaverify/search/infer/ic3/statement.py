@@ -31,7 +31,12 @@ from tlaverify.kernel.term import (
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.ic3.labels import LabelSets
-from tlaverify.search.infer.ic3.vocabulary import Cube, Literal, Role, Vocabulary
+from tlaverify.search.infer.ic3.vocabulary import (
+    CubeLiteral,
+    PredicateRole,
+    PredicateVocabulary,
+    QuantifiedCube,
+)
 from tlaverify.search.shortening.simplify import negate
 
 _GENERATED: Final = "x"
@@ -39,10 +44,12 @@ _FEW_LEMMAS: Final = 8
 """More are grouped.  That is how people write them, and the table reads all actions again for each row."""
 
 
-class Writer:
+class LemmaWriter:
     """``taken`` has the names that no bound variable may have, besides those of the module."""
 
-    def __init__(self, system: TransitionSystem, vocabulary: Vocabulary, taken: Container[str]) -> None:
+    def __init__(
+        self, system: TransitionSystem, vocabulary: PredicateVocabulary, taken: Container[str]
+    ) -> None:
         self._system: Final = system
         self._labels: Final = LabelSets(vocabulary.predicates)
         self._predicates: Final = self._labels.predicates
@@ -54,15 +61,15 @@ class Writer:
             if bound.domain and (found := re.match(r"[a-z](?=[\d_]*\Z)", bound.symbol.name)):
                 self._usual.setdefault(unfold_head(bound.domain, system.own), Counter())[found[0]] += 1
 
-    def state_all(self, cubes: Sequence[Cube]) -> dict[Cube, Term]:
+    def state_all(self, cubes: Sequence[QuantifiedCube]) -> dict[QuantifiedCube, Term]:
         """The formula that states each cube.  Several may share one."""
         joined = self._labels.join(cubes)
         formulas = self._group(list(dict.fromkeys(joined.values())))
         return {cube: formulas[own] for cube, own in joined.items()}
 
-    def _group(self, cubes: Sequence[Cube]) -> dict[Cube, Term]:
+    def _group(self, cubes: Sequence[QuantifiedCube]) -> dict[QuantifiedCube, Term]:
         """Among many cubes, those with a common premise get one formula."""
-        formulas: dict[Cube, Term] = {}
+        formulas: dict[QuantifiedCube, Term] = {}
         left = list(cubes)
         while len(cubes) > _FEW_LEMMAS and left:
             counts = Counter(predicate for cube in left for predicate in self._list_premises(cube))
@@ -74,12 +81,14 @@ class Writer:
             left = [cube for cube in left if cube not in group]
         return formulas | {cube: self._state(cube, cube.literals, {}, set()) for cube in left}
 
-    def _list_premises(self, cube: Cube) -> dict[int, Literal]:
+    def _list_premises(self, cube: QuantifiedCube) -> dict[int, CubeLiteral]:
         """By their predicates, the literals that may head a group."""
-        found: dict[int, Literal] = {}
+        found: dict[int, CubeLiteral] = {}
         for literal in cube.literals if len(cube.literals) > 1 else ():
             predicate = self._predicates[literal.predicate]
-            is_plain = predicate.role is Role.LATCH and len({*literal.variables}) == len(literal.variables)
+            is_plain = predicate.role is PredicateRole.LATCH and len({*literal.variables}) == len(
+                literal.variables
+            )
             if (
                 is_plain
                 and predicate.term
@@ -92,7 +101,7 @@ class Writer:
     def _reads_state(self, formula: Term) -> bool:
         return bool(variables_in(formula, self._system.definitions))
 
-    def _state_group(self, premise: int, cubes: Sequence[Cube]) -> Term:
+    def _state_group(self, premise: int, cubes: Sequence[QuantifiedCube]) -> Term:
         predicate = self._predicates[premise]
         used: set[str] = set()
         symbols = self._name_variables(predicate.sorts, used)
@@ -105,7 +114,11 @@ class Writer:
         return forall(map(Bound, symbols, predicate.sorts), body)
 
     def _state(
-        self, cube: Cube, literals: Sequence[Literal], outer: Mapping[int, Symbol], used: set[str]
+        self,
+        cube: QuantifiedCube,
+        literals: Sequence[CubeLiteral],
+        outer: Mapping[int, Symbol],
+        used: set[str],
     ) -> Term:
         """That no values of the other variables satisfy these literals of the cube."""
         literals = sorted(literals, key=self._rank_literal)
@@ -137,12 +150,12 @@ class Writer:
         body = self._rename_inner(build_implication(given, disjunction(shown)), used)
         return forall(map(Bound, own, sorts), body)
 
-    def _rank_literal(self, literal: Literal) -> tuple[bool, bool, Literal]:
+    def _rank_literal(self, literal: CubeLiteral) -> tuple[bool, bool, CubeLiteral]:
         """Premises about the state come first, so that their variables are numbered first."""
         predicate = self._predicates[literal.predicate]
         return predicate.is_side, predicate.term is None or is_builtin(predicate.term, "~"), literal
 
-    def _state_literal(self, literal: Literal, symbols: Sequence[Symbol]) -> Term:
+    def _state_literal(self, literal: CubeLiteral, symbols: Sequence[Symbol]) -> Term:
         predicate = self._predicates[literal.predicate]
         own = [symbols[variable] for variable in literal.variables]
         if predicate.term is not None:

@@ -12,10 +12,10 @@ from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.symmetry import group_interchangeable
 from tlaverify.search.infer.ic3.blueprint import Blueprint, SizedInstance
-from tlaverify.search.infer.ic3.latches import Latches, StatePart
+from tlaverify.search.infer.ic3.latches import LatchedPart, Latches
 
 
-class StateSpace:
+class LatchSpace:
     """The states of an instance, without its steps.  Raises one of TOO_LARGE.
 
     columns  the places of the latches of each unknown constant and variable.
@@ -42,7 +42,7 @@ class StateSpace:
         self.init: Final = self.ground(blueprint.system.init).holds
         self.typed: Final = {v: -self.ground(self.state_type(v)).fails for v in blueprint.types}
 
-    def _make_part(self, symbol: Symbol) -> StatePart:
+    def _make_part(self, symbol: Symbol) -> LatchedPart:
         start = len(self.maker.inputs)
         part = self.maker.make_part(self.blueprint.layouts[symbol])
         self.columns[symbol] = slice(start, len(self.maker.inputs))

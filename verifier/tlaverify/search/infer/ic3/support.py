@@ -3,10 +3,10 @@
 from collections.abc import Collection, Generator, Sequence
 from typing import Final
 
-from tlaverify.search.infer.ic3.queries import Entry, Premise, Queries
-from tlaverify.search.infer.ic3.vocabulary import Cube
+from tlaverify.search.infer.ic3.queries import EnteringStep, Premise, Queries
+from tlaverify.search.infer.ic3.vocabulary import QuantifiedCube
 
-type Graph = dict[Cube | None, list[Premise]]
+type Graph = dict[QuantifiedCube | None, list[Premise]]
 """The premises of each lemma, and of the claim (None), which comes first."""
 
 
@@ -15,32 +15,32 @@ class Supports:
 
     def __init__(self, queries: Queries) -> None:
         self.queries: Final = queries
-        self._cores: Final[dict[Cube | None, set[Premise]]] = {}
+        self._cores: Final[dict[QuantifiedCube | None, set[Premise]]] = {}
 
-    def find(self, target: Cube | None, lemmas: Collection[Cube]) -> set[Premise] | None:
+    def find(self, target: QuantifiedCube | None, lemmas: Collection[QuantifiedCube]) -> set[Premise] | None:
         """Premises with which each step preserves the target; None if these lemmas do not suffice."""
         known = self._cores.get(target)
-        if known is None or not all(one in lemmas for one in known if isinstance(one, Cube)):
+        if known is None or not all(one in lemmas for one in known if isinstance(one, QuantifiedCube)):
             found = self.queries.find_entry(target, lemmas)
-            if isinstance(found, Entry):
+            if isinstance(found, EnteringStep):
                 return None
             known = self._cores[target] = found
         return known
 
-    def close(self, lemmas: Sequence[Cube]) -> Graph | None:
+    def close(self, lemmas: Sequence[QuantifiedCube]) -> Graph | None:
         """The lemmas on which the claim rests; None if one of them is not preserved."""
         allowed = dict.fromkeys(lemmas)
         graph: Graph = {}
-        todo: list[Cube | None] = [None]
+        todo: list[QuantifiedCube | None] = [None]
         for target in todo:  # grows during the iteration
             if (core := self.find(target, allowed)) is None:
                 return None
             premises: list[Premise] = [*self.queries.proved, *lemmas]
             graph[target] = [one for one in premises if one in core and one != target]
-            todo += (one for one in graph[target] if isinstance(one, Cube) and one not in todo)
+            todo += (one for one in graph[target] if isinstance(one, QuantifiedCube) and one not in todo)
         return graph
 
-    def minimise(self, lemmas: Sequence[Cube]) -> Generator[None, None, Graph | None]:
+    def minimise(self, lemmas: Sequence[QuantifiedCube]) -> Generator[None, None, Graph | None]:
         """Drop the needless lemmas, the dearest first.  Returns None if the lemmas do not suffice."""
         allowed = sorted(lemmas, key=self.queries.literals.vocabulary.compute_cost)
         if (graph := self.close(allowed)) is None:

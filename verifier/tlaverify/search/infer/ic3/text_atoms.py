@@ -28,8 +28,8 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.models.systems.patterns import bound_patterns
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
-from tlaverify.search.infer.ic3.cases import Case
-from tlaverify.search.infer.ic3.sorts import Sorts, list_fields
+from tlaverify.search.infer.ic3.cases import GuardedCase
+from tlaverify.search.infer.ic3.sorts import RangeSorts, list_fields
 
 _TRUE: Final = builtin("TRUE")
 _FALSE: Final = builtin("FALSE")
@@ -49,7 +49,7 @@ class TextAtoms:
     related   the pairs of terms that are compared, or of which one is assigned to the other.
     """
 
-    def __init__(self, sorts: Sorts) -> None:
+    def __init__(self, sorts: RangeSorts) -> None:
         self._sorts: Final = sorts
         self._definitions: Final = sorts.definitions
         self._visits = 0
@@ -58,7 +58,7 @@ class TextAtoms:
         self.numbers: Final[dict[Term, None]] = {}
         self.related: Final[dict[tuple[Term, ...], None]] = {}
 
-    def read_case(self, case: Case) -> None:
+    def read_case(self, case: GuardedCase) -> None:
         case = self._eliminate_copies(case)
         for values in self._sorts.list_bindings(case.parameters):
             parts = [self._fold(substitute(part, values)) for part in case.parts]
@@ -71,7 +71,7 @@ class TextAtoms:
             for part in parts:
                 self.read_formula(part)
 
-    def _eliminate_copies(self, case: Case) -> Case:
+    def _eliminate_copies(self, case: GuardedCase) -> GuardedCase:
         """Replace each parameter that a guard such as ``voters[n] = vs`` equates with a set or a function."""
         for bound in case.parameters:
             own = ref(bound.symbol)
@@ -86,7 +86,7 @@ class TextAtoms:
                     substitute(part, {bound.symbol: value})
                     for part in (*case.parts, builtin("\\in", own, bound.domain))
                 )
-                case = Case(case.action, tuple(b for b in case.parameters if b != bound), tuple(parts))
+                case = GuardedCase(case.action, tuple(b for b in case.parameters if b != bound), tuple(parts))
         return case
 
     def _is_selective(self, test: Term) -> bool:

@@ -17,8 +17,8 @@ from tlaverify.kernel.meter import Operation, charge
 from tlaverify.search.infer.ic3.clauses import ClauseSolver, GaveUp
 from tlaverify.search.infer.ic3.gates import (
     WORD,
+    GateProgram,
     Layers,
-    Program,
     Words,
     charge_words,
     list_allowed,
@@ -27,7 +27,7 @@ from tlaverify.search.infer.ic3.gates import (
     to_words,
     unpack_states,
 )
-from tlaverify.search.infer.ic3.machine import Machine
+from tlaverify.search.infer.ic3.machine import CircuitMachine
 
 _WALKS: Final = 1_024
 _ROUNDS: Final = 20
@@ -45,18 +45,18 @@ _FEATURES: Final = 384
 type Bits = NDArray[np.uint8]
 
 
-class Step(NamedTuple):
+class CircuitStep(NamedTuple):
     """A ground action by its index, and those of its inputs that are true."""
 
     action: int
     inputs: frozenset[Lit]
 
 
-class Path(NamedTuple):
+class CircuitPath(NamedTuple):
     """A behaviour of the circuit, from the latches that are true at first."""
 
     start: frozenset[Lit]
-    steps: tuple[Step, ...]
+    steps: tuple[CircuitStep, ...]
 
 
 class Move(NamedTuple):
@@ -68,28 +68,28 @@ class Move(NamedTuple):
 
 
 class _ActionPrograms(NamedTuple):
-    allowed: Program
-    guards: Program
-    changes: Program
+    allowed: GateProgram
+    guards: GateProgram
+    changes: GateProgram
 
 
 class Walker:
     """Takes steps in many states at once.  The states are a vector for each latch, and all ones for TRUE."""
 
-    def __init__(self, machine: Machine, chance: Random) -> None:
+    def __init__(self, machine: CircuitMachine, chance: Random) -> None:
         self.machine: Final = machine
         self._chance: Final = chance
         circuit = machine.circuit
         self._programs: Final = [
             _ActionPrograms(
-                Program(
+                GateProgram(
                     circuit, list_allowed(circuit, action.enabled, action.inputs) if action.inputs else []
                 ),
-                Program(
+                GateProgram(
                     circuit,
                     [action.enabled, circuit.and_((action.possible, circuit.or_(action.escapes.values())))],
                 ),
-                Program(circuit, [*action.changes.values()]),
+                GateProgram(circuit, [*action.changes.values()]),
             )
             for action in machine.actions
         ]
@@ -147,7 +147,7 @@ class Walker:
             yield to_words([values[latch] for latch in self.machine.states.latches], width)
 
 
-class Exploration:
+class WalkedStates:
     """The distinct states of all rounds, each with the way to it.  Raises GaveUp without any.
 
     states  a row of latches for each, the initial ones first.
@@ -159,7 +159,7 @@ class Exploration:
         self._chance: Final = chance
         self._space: Final = walker.machine.states
         self.states: Bits = np.zeros((0, len(self._space.latches)), np.uint8)
-        self.escape: Path | None = None
+        self.escape: CircuitPath | None = None
         self._seen: Final[set[bytes]] = set()
         self._origins: Final[list[tuple[int, int, int]]] = []
         """For each state: its round or -1, the number of moves before it, and its walk."""
@@ -194,7 +194,7 @@ class Exploration:
             length, move = self._walker.escape
             walk = move.taken.bit_length() - 1
             start, steps = self._trace_back((number, length, walk))
-            self.escape = Path(start, (*steps, self._read_step(move, walk)))
+            self.escape = CircuitPath(start, (*steps, self._read_step(move, walk)))
         self._keep(np.vstack(found), origins)
         self._rarity.count(self.states[count:])
         self._idle = self._idle + 1 if len(self.states) == count else 0
@@ -242,12 +242,12 @@ class Exploration:
         test = Layers(space.circuit, space.latches, [space.circuit.and_([space.init, *space.facts])])
         return np.vstack([drawn, mixed[np.flatnonzero(unpack_states(test.run(pack_states(mixed))))]])
 
-    def find_path(self, state: int) -> Path:
+    def find_path(self, state: int) -> CircuitPath:
         """The way to the state with this index."""
         return self._trace_back(self._origins[state], state)
 
-    def _trace_back(self, origin: tuple[int, int, int], state: int = 0) -> Path:
-        steps: list[Step] = []
+    def _trace_back(self, origin: tuple[int, int, int], state: int = 0) -> CircuitPath:
+        steps: list[CircuitStep] = []
         while origin[0] >= 0:
             number, length, walk = origin
             starts, moves = self._rounds[number]
@@ -255,11 +255,11 @@ class Exploration:
             state = starts[walk]
             origin = self._origins[state]
         start = (latch for latch, bit in zip(self._space.latches, self.states[state], strict=True) if bit)
-        return Path(frozenset(start), tuple(steps))
+        return CircuitPath(frozenset(start), tuple(steps))
 
-    def _read_step(self, move: Move, walk: int) -> Step:
+    def _read_step(self, move: Move, walk: int) -> CircuitStep:
         inputs = zip(self._walker.machine.actions[move.action].inputs, move.inputs, strict=True)
-        return Step(move.action, frozenset(one for one, vector in inputs if vector >> walk & 1))
+        return CircuitStep(move.action, frozenset(one for one, vector in inputs if vector >> walk & 1))
 
 
 class _Rarity:

@@ -7,11 +7,11 @@ from tlaverify.induction.engine.turns import Cost, note_progress, suspend_checkp
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.values import Value
-from tlaverify.models.traces.trace import Trace, Violated
+from tlaverify.models.traces.trace import Trace, Violated, search_instance
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal, Reason
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals, Wait
 from tlaverify.search.invariance.stages.state import InferenceRun
-lazy from tlaverify.search.infer.ic3.search import Ic3Search, Lemmas, NoLemmas
+lazy from tlaverify.search.infer.ic3.search import GuessedLemmas, Ic3Search, NoLemmas
 
 SLICE: Final = 0.25
 """The nominal seconds between two updates of the progress line."""
@@ -31,9 +31,9 @@ def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
         if found is NoLemmas.EXHAUSTED:
             return
         if isinstance(found, Trace):
-            raise Violated(found)
+            raise Violated(_prefer_shortest(found))
         run.on_status(search.progress)
-        if isinstance(found, Lemmas):
+        if isinstance(found, GuessedLemmas):
             if is_first:
                 run.on_stage("proving it for constants of every size")
             is_first = False
@@ -43,7 +43,13 @@ def propose_by_ic3(run: InferenceRun) -> Proposals[None]:
         yield Wait(Cost.WRITTEN)
 
 
-def _propose(run: InferenceRun, found: Lemmas) -> Proposals[Mapping[Symbol, Value] | None]:
+def _prefer_shortest(trace: Trace) -> Trace:
+    """A walk may take a detour.  A breadth-first search takes none, if it gets so far."""
+    shortest = search_instance(trace.goal, trace.instance).trace
+    return shortest if shortest and len(shortest.states) <= len(trace.states) else trace
+
+
+def _propose(run: InferenceRun, found: GuessedLemmas) -> Proposals[Mapping[Symbol, Value] | None]:
     """If the guess is not proved, return the constants of the table's counterexample, if it has one."""
     wrap = run.shared.proved.whole.wrap_predicate
     needs = {wrap(row) if row else None: tuple(map(wrap, own)) for row, own in found.premises.items()}

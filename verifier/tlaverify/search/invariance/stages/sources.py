@@ -23,7 +23,7 @@ from tlaverify.search.invariance.stages.state import LEARNER, MINING, InferenceR
 from tlaverify.search.invariance.stages.table import propose_hard_goals, propose_inductive_goals
 from tlaverify.search.invariance.stages.with_lemmas import propose_after_long_search, take_turn
 from tlaverify.search.invariance.stages.without_search import propose_no_lemmas, propose_own_predicates
-from tlaverify.search.invariance.turns import Engine, Source
+from tlaverify.search.invariance.turns import Engine, LemmaSource
 
 _FEW_GOALS: Final = 2
 """A property and its types.  For more goals, ``cells`` tries the same predicates at less cost."""
@@ -173,7 +173,7 @@ def start_engine(run: InferenceRun, names: Iterable[str]) -> Engine:
         if (name in _FOR_STEPS or not run.problem.steps) and run.ended.get(name) != len(
             run.shared.proved.lemmas
         ):
-            yield Source(name, SOURCES[name](run), share if name == "quorum-sequences" else 1.0)
+            yield LemmaSource(name, SOURCES[name](run), share if name == "quorum-sequences" else 1.0)
             run.ended[name] = len(run.shared.proved.lemmas)
 
 
