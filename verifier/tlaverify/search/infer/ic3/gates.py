@@ -30,7 +30,7 @@ def list_cone(circuit: Circuit, roots: Iterable[Lit], known: Collection[int] = (
     return sorted(seen)[1:]
 
 
-class GateSubstitution:
+class InputSubstitution:
     """Replaces inputs of a circuit by other literals."""
 
     def __init__(self, circuit: Circuit, values: Mapping[int, Lit]) -> None:
@@ -72,7 +72,7 @@ def solve_inputs(circuit: Circuit, guard: Lit, inputs: Collection[int]) -> dict[
             cone = list_cone(circuit, [lit], constant)
             fixed = {abs(p): abs(p) for node in cone for p in circuit.parts(node) or () if abs(p) in constant}
             if_true, if_false = (
-                GateSubstitution(circuit, {**fixed, first: v}).apply(lit) for v in (TRUE, FALSE)
+                InputSubstitution(circuit, {**fixed, first: v}).apply(lit) for v in (TRUE, FALSE)
             )
             if if_true == -if_false:
                 solved[first] = if_true

@@ -45,18 +45,18 @@ _FEATURES: Final = 384
 type Bits = NDArray[np.uint8]
 
 
-class SampledStep(NamedTuple):
+class CircuitStep(NamedTuple):
     """A ground action by its index, and those of its inputs that are true."""
 
     action: int
     inputs: frozenset[Lit]
 
 
-class SampledPath(NamedTuple):
+class CircuitPath(NamedTuple):
     """A behaviour of the circuit, from the latches that are true at first."""
 
     start: frozenset[Lit]
-    steps: tuple[SampledStep, ...]
+    steps: tuple[CircuitStep, ...]
 
 
 class Move(NamedTuple):
@@ -147,7 +147,7 @@ class Walker:
             yield to_words([values[latch] for latch in self.machine.states.latches], width)
 
 
-class Sampling:
+class WalkedStates:
     """The distinct states of all rounds, each with the way to it.  Raises GaveUp without any.
 
     states  a row of latches for each, the initial ones first.
@@ -159,7 +159,7 @@ class Sampling:
         self._chance: Final = chance
         self._space: Final = walker.machine.states
         self.states: Bits = np.zeros((0, len(self._space.latches)), np.uint8)
-        self.escape: SampledPath | None = None
+        self.escape: CircuitPath | None = None
         self._seen: Final[set[bytes]] = set()
         self._origins: Final[list[tuple[int, int, int]]] = []
         """For each state: its round or -1, the number of moves before it, and its walk."""
@@ -194,7 +194,7 @@ class Sampling:
             length, move = self._walker.escape
             walk = move.taken.bit_length() - 1
             start, steps = self._trace_back((number, length, walk))
-            self.escape = SampledPath(start, (*steps, self._read_step(move, walk)))
+            self.escape = CircuitPath(start, (*steps, self._read_step(move, walk)))
         self._keep(np.vstack(found), origins)
         self._rarity.count(self.states[count:])
         self._idle = self._idle + 1 if len(self.states) == count else 0
@@ -242,12 +242,12 @@ class Sampling:
         test = Layers(space.circuit, space.latches, [space.circuit.and_([space.init, *space.facts])])
         return np.vstack([drawn, mixed[np.flatnonzero(unpack_states(test.run(pack_states(mixed))))]])
 
-    def find_path(self, state: int) -> SampledPath:
+    def find_path(self, state: int) -> CircuitPath:
         """The way to the state with this index."""
         return self._trace_back(self._origins[state], state)
 
-    def _trace_back(self, origin: tuple[int, int, int], state: int = 0) -> SampledPath:
-        steps: list[SampledStep] = []
+    def _trace_back(self, origin: tuple[int, int, int], state: int = 0) -> CircuitPath:
+        steps: list[CircuitStep] = []
         while origin[0] >= 0:
             number, length, walk = origin
             starts, moves = self._rounds[number]
@@ -255,11 +255,11 @@ class Sampling:
             state = starts[walk]
             origin = self._origins[state]
         start = (latch for latch, bit in zip(self._space.latches, self.states[state], strict=True) if bit)
-        return SampledPath(frozenset(start), tuple(steps))
+        return CircuitPath(frozenset(start), tuple(steps))
 
-    def _read_step(self, move: Move, walk: int) -> SampledStep:
+    def _read_step(self, move: Move, walk: int) -> CircuitStep:
         inputs = zip(self._walker.machine.actions[move.action].inputs, move.inputs, strict=True)
-        return SampledStep(move.action, frozenset(one for one, vector in inputs if vector >> walk & 1))
+        return CircuitStep(move.action, frozenset(one for one, vector in inputs if vector >> walk & 1))
 
 
 class _Rarity:
