@@ -42,7 +42,7 @@ def edit(file: str, old: str, new: str) -> None:
         ("Retry", "Retries = 0", "0 < Retries"),
         ("Drift", "Delta = -1", r"Delta \in Nat"),
         ("Ballot", "Node = {a, b}", INTERSECTION),
-        ("Slots", "Live = s1 Backup = s1", "Live # Backup"),
+        ("Slots", "Live = b Backup = b", "Live # Backup"),
         ("Owner", "Pid = {0, ", r"0 \notin Pid"),
     ],
 )

@@ -178,12 +178,20 @@ FAIL: dict[str, tuple[str, Edit, list[str]]] = {
     "a guard weakened": (
         "paxos",
         replacing(PAXOS, ("m2.acc = a => m.bal >= m2.bal", "m2.acc = a => m.bal + 1 >= m2.bal")),
-        ["error[violated]: the property Inv is now false, after 7 steps", "| Phase2b(a) =="],
+        [
+            "error[violated]: the property Inv is now false, after 7 steps",
+            "m.bal + 1 >= m2.bal",
+            "^ this has changed",
+        ],
     ),
     "a conjunct dropped": (
         "paxos",
         replacing(PAXOS, ('  /\\ ~ \\E m \\in sent : (m.type = "2a") /\\ (m.bal = b)\n', "")),
-        ["error[violated]: the property Inv is now false, after 5 steps", "| Phase2a(b) =="],
+        [
+            "error[violated]: the property Inv is now false, after 5 steps",
+            r"/\ \E v \in Values",
+            "something before this was removed",
+        ],
     ),
     "a proof OMITTED": (
         "paxos",
@@ -248,12 +256,19 @@ FAIL: dict[str, tuple[str, Edit, list[str]]] = {
     "a guard dropped in a module that is extended": (
         "bakery",
         replacing(SYSTEM, ("  /\\ localCh[i][j] = 0\n", "")),
-        ["error[violated]: the property Inv is now false, after 9 steps", "| L2(i, j) =="],
+        [
+            "error[violated]: the property Inv is now false, after 9 steps",
+            "something before this was removed",
+        ],
     ),
     "a guard changed in a module that is extended": (
         "bakery",
         replacing(SYSTEM, ("n > localNum[i][j]", "n >= localNum[i][j]")),
-        ["error[violated]: the property Inv is now false, after 9 steps", "| M(i) =="],
+        [
+            "error[violated]: the property Inv is now false, after 9 steps",
+            "n >= localNum[i][j]",
+            "^ this has changed",
+        ],
     ),
     "mutual exclusion emptied": (
         "bakery",

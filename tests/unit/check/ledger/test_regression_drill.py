@@ -92,13 +92,13 @@ FAIL = {
         replacing(LOCK, ("held < Limit", "held <= Limit")),
         [
             "error[violated]: the property Bounded is now false",
-            "specs/Lock.tla:8:1",
+            "specs/Lock.tla:8:9",
             "a property is false: the specification needs a fix",
         ],
     ),
     "conjunct dropped": (
         replacing(LOCK, ("Drop == /\\ held > 0\n        /\\ held'", "Drop == /\\ held'")),
-        ["the property Bounded is now false, after 1 step", "specs/Lock.tla:10:1", "1. Drop: held' = -1"],
+        ["the property Bounded is now false, after 1 step", "specs/Lock.tla:10:9", "1. Drop: held' = -1"],
     ),
     "guard strengthened, all still proved": (
         replacing(LOCK, ("held < Limit", "held + 1 < Limit")),
