@@ -88,7 +88,8 @@ def test_a_step_is_one_disjunct_with_the_values_of_its_quantifiers(file: Path) -
 @pytest.mark.slow
 def test_what_a_quorum_has_agreed_on_stays(file: Path, capsys: pytest.CaptureFixture[str]) -> None:
     proof = file.with_name("Proof.tla")
-    assert run(["infer", str(file), "-p", "OneLine", "--verbose", "--jobs", "1", "--write", str(proof)]) == 0
+    flags = ["--verbose", "--jobs", "1", "--without", "ic3"]  # the general engine finds other lemmas
+    assert run(["infer", str(file), "-p", "OneLine", *flags, "--write", str(proof)]) == 0
     said = capsys.readouterr().out
     assert "OneLine is proved for every finite Server" in said
     assert "ASSUME IsFiniteSet(Server)\n\n" in said  # and nothing about MaxLength

@@ -41,6 +41,7 @@ def infer(text: str, tmp_path: Path) -> int:
     """The module and its false twins get the same budget."""
     (tmp_path / "Boards.tla").write_text(text)
     flags = ["--verbose", "--jobs", "1", "--budget", "0.2", "--write", str(tmp_path / "Proof.tla")]
+    flags += ["--without", "ic3"]  # it would be first
     return run(["infer", str(tmp_path / "Boards.tla"), "-p", "OneChair", *flags])
 
 

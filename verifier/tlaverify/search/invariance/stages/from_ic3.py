@@ -4,11 +4,13 @@ from collections.abc import Mapping
 from typing import Final
 
 from tlaverify.induction.engine.turns import Cost, note_progress, suspend_checkpoints
+from tlaverify.induction.graph.cells import CellKey
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.traces.trace import Trace, Violated, search_instance
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal, Reason
+from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals, Wait
 from tlaverify.search.invariance.stages.state import InferenceRun
 lazy from tlaverify.search.infer.ic3.search import GuessedLemmas, Ic3Search, NoLemmas
@@ -57,11 +59,11 @@ def _propose(run: InferenceRun, found: GuessedLemmas) -> Proposals[Mapping[Symbo
     budget = Cost.FULL_PROOF if found.is_stable else Cost.WRITTEN
     entry = yield Proposal(replace(run.problem, typing=found.typing), lemmas, budget, Aim.ENTRY)
     proof = entry.proof
-    failed = None
-    while failed is None and (keys := proof.graph.list_open_cells()[:_CELLS_AT_ONCE]):
-        failed = proof.prove_cells(budget, keys, locate=True)
-        if failed is None:
-            note_progress()
+    failed = _prove_cells(proof, min(budget, Cost.PROOF))
+    if failed is not None and found.is_stable:
+        # The long tactics may take ten seconds, in which another engine often finds easier lemmas.
+        yield Wait(budget)
+        failed = _prove_cells(proof, budget)
     if failed is None:
         reasons = (
             Reason(wrap(lemma), wrap(row) if row else None, action)
@@ -71,3 +73,12 @@ def _propose(run: InferenceRun, found: GuessedLemmas) -> Proposals[Mapping[Symbo
         return None
     counterexample = proof.prover.refute_cell(proof, failed)
     return counterexample.constants if counterexample else None
+
+
+def _prove_cells(proof: GraphView, budget: float) -> CellKey | None:
+    """The first cell that stays open."""
+    while keys := proof.graph.list_open_cells()[:_CELLS_AT_ONCE]:
+        if (failed := proof.prove_cells(budget, keys, locate=True)) is not None:
+            return failed
+        note_progress()
+    return None

@@ -119,7 +119,7 @@ SOURCES: Final[dict[str, _Propose]] = {
     "holding": propose_holding,
     LEARNER: lambda run: take_turn(run, LEARNER, first=True),
     "hard-table": propose_hard_goals,
-    "one-more-process": _check_walks(_explore_one_more_process),
+    "one-more-process": _check_walks(_explore_one_more_process, Cost.FALLBACK),
     "long-search": propose_after_long_search,
 }
 """``--trace`` records them by these names."""
@@ -130,7 +130,7 @@ FIRST_ATTEMPTS: Final = {
 ENGINES: Final = {
     "ic3": ("ic3",),
     "quorums": ("quorum-sequences",),
-    "walks": ("constants-from-numerals", "other-constants"),
+    "walks": ("constants-from-numerals", "other-constants", "one-more-process"),
     "special": (
         CELLS,
         MINING,
@@ -141,7 +141,6 @@ ENGINES: Final = {
         MINING,
         "holding",
         "hard-table",
-        "one-more-process",
         "long-search",
     ),
 }
