@@ -10,7 +10,7 @@ from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.traces.trace import Trace, Violated, search_instance
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal, Reason
-from tlaverify.search.invariance.proof import GraphView
+from tlaverify.search.invariance.proof import InvariantProof
 from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals, Wait
 from tlaverify.search.invariance.stages.state import InferenceRun
 lazy from tlaverify.search.infer.ic3.search import GuessedLemmas, Ic3Search, NoLemmas
@@ -75,7 +75,7 @@ def _propose(run: InferenceRun, found: GuessedLemmas) -> Proposals[Mapping[Symbo
     return counterexample.constants if counterexample else None
 
 
-def _prove_cells(proof: GraphView, budget: float) -> CellKey | None:
+def _prove_cells(proof: InvariantProof, budget: float) -> CellKey | None:
     """The first cell that stays open."""
     while keys := proof.graph.list_open_cells()[:_CELLS_AT_ONCE]:
         if (failed := proof.prove_cells(budget, keys, locate=True)) is not None:
