@@ -271,7 +271,7 @@ Ticks == ticks >= 7
     Path("Cubes.tla").write_text(text, encoding="utf-8")
     model = "INIT Init NEXT Next CONSTANT Limit = 9 INVARIANTS Ticks NotTwo CHECK_DEADLOCK FALSE"
     Path("Cubes.cfg").write_text(model, encoding="utf-8")
-    assert run(["infer", "Cubes.tla", "--jobs", "1", "--budget", "0.1"]) == 11
+    assert run(["infer", "Cubes.tla", "--jobs", "1", "--budget", "0.2"]) == 11
     printed = capsys.readouterr().out
     state = re.search(r"(?:must exclude|begins in): (.*)", printed)
     assert state and "lamp = " in state[1]

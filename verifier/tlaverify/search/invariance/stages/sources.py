@@ -49,11 +49,13 @@ def _await_invariants(run: InferenceRun) -> Proposals[None]:
 
 
 def _propose_proof_predicates(run: InferenceRun) -> Proposals[None]:
-    """A true state predicate that nothing uses or checks is probably meant for a proof."""
+    """A true state predicate that nothing uses, not even as a constraint, is probably meant for a proof."""
     problem = run.problem
     system = problem.system
     used = symbols_in(conjunction([system.specification, problem.goal, *problem.related]), system.definitions)
     unused = {s for s in system.own if not s.arity and s.level is Level.STATE and s not in used}
+    if (model := run.shared.context.subject.model) is not None:
+        unused = {symbol for symbol in unused if symbol.name not in model.configuration.named("constraints")}
     if not unused or len(problem.related) > _FEW_GOALS:
         return
     yield Wait(Cost.WRITTEN)
