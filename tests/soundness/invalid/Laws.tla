@@ -97,4 +97,12 @@ THEOREM La55 == ASSUME NEW q \in Seq(Int), limit \in Nat, limit' = limit + 1
   PROVE Len(Above(q, limit)) <= Len(Above(q, limit')) BY DEF Above
 THEOREM La56 == ASSUME NEW q \in Seq(Int) PROVE Above(Above(q, 1), 3) = Above(q, 1) BY DEF Above
 THEOREM La57 == ASSUME NEW q PROVE Len(SelectSeq(q, Good)) = Count(q) BY DEF Count
+\* a pair keeps its order, these tests both miss 0, and only the same tests commute
+THEOREM La58 == Above(<<3, 4>>, 2) = <<4, 3>> BY DEF Above
+THEOREM La59 == ASSUME NEW q \in Seq(Int)
+  PROVE Len(Above(q, 0)) + Len(SelectSeq(q, LAMBDA x : x < 0)) = Len(q) BY DEF Above
+THEOREM La60 == ASSUME NEW q \in Seq(Int)
+  PROVE SelectSeq(Above(q, 0), Good) = Above(SelectSeq(q, Good), 1) BY DEF Above
+THEOREM La61 == ASSUME NEW q \in Seq(Int)
+  PROVE SelectSeq(Above(q, 0), Good) = SelectSeq(q, LAMBDA x : x > 0 \/ Good(x)) BY DEF Above
 ====
