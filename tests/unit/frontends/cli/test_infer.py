@@ -28,8 +28,7 @@ from tlaverify.search.answers.options import Listener
 from tlaverify.search.answers.run import answer_question
 from tlaverify.search.invariance.outcome import Inference
 from tlaverify.search.invariance.proof import GraphView
-from tlaverify.search.invariance.stages import infer
-from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
+from tlaverify.search.invariance.search import SystemSearches
 from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
@@ -246,8 +245,8 @@ def test_ctrl_c_keeps_what_was_found(folder: Path) -> None:
         problem = read_problem(module, "Safe", additions=additions)
         with Prover(Options(jobs=1)) as prover:
             context = QuestionContext(question, subject, workspace, prover, (), None, reported)
-            shared = SharedState(context, GraphView(problem, context.trials))
-            outcome: Inference = infer(InferenceRun(problem, shared, prover, reported))
+            searches = SystemSearches(context, GraphView(problem, context.trials))
+            outcome: Inference = searches.infer(problem, reported)
         return "\n".join(outcome_lines(problem, outcome, 96))
 
     def interrupt_everywhere(*without: str) -> list[str]:

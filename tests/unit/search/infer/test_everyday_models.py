@@ -15,7 +15,7 @@ from tlaverify.frontends.cli.start import run
 from tlaverify.induction.question.subject import Question
 from tlaverify.search.answers.options import Listener
 from tlaverify.search.answers.run import answer_question
-from tlaverify.search.invariance import stages
+from tlaverify.search.invariance import search
 from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
@@ -243,7 +243,7 @@ def test_the_table_keeps_the_rows_that_need_each_other(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """One row is false with five trains.  No engine searches for lemmas."""
-    monkeypatch.setattr(stages, "ENGINES", {})
+    monkeypatch.setattr(search, "SEARCHES", {})
     few = "Few == running # {} => Cardinality(Trains) < 5"
     replace_in("SingleTrack.tla", "CONSTANT Trains", "EXTENDS FiniteSets, Naturals\nCONSTANT Trains")
     replace_in("SingleTrack.tla", "BoxConsistent ==", f"{few}\nBoxConsistent ==")

@@ -9,14 +9,14 @@ from pathlib import Path
 import pytest
 from commands import Finished
 
-from tlaverify.search.invariance.stages.sources import ENGINES
+from tlaverify.search.invariance.search import SEARCHES
 
 pytestmark = pytest.mark.slow
 
 type Run = Callable[[str], Finished]
 
 MODELS = Path(__file__).parents[3] / "data" / "ic3"
-ALONE = " ".join(f"--without {name}" for own in ENGINES.values() for name in own if name != "ic3")
+ALONE = " ".join(f"--without {name}" for name in SEARCHES if name != "ic3")
 FLAGS = f"--jobs 1 --no-cache --without corner-cases {ALONE}"
 GUARDS = {
     "Circle": r"/\ <<c, n>> \in Above",

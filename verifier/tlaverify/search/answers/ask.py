@@ -34,9 +34,8 @@ from tlaverify.search.invariance.checked import Checked
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.invariance.partial_proof import write_partial_proof
 from tlaverify.search.invariance.proof import GraphView, ModelGraph
-from tlaverify.search.invariance.stages import infer
-from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
-from tlaverify.search.invariance.stages.stuck import describe_obstacle
+from tlaverify.search.invariance.search import GoalSearch, SystemSearches
+from tlaverify.search.invariance.stuck import describe_obstacle
 from tlaverify.search.properties.graphs import StateGraph
 
 _OTHER_CHOICES: Final = "false for values other than the model's: looking for a proof for the model's"
@@ -51,7 +50,7 @@ Each atom is evaluated in all of them.
 class InvariantSearch(Struct, dict=True):
     """Searches for proofs of the invariants of one subject. They share types, assumptions and lemmas.
 
-    budget, quick  as in ``infer``.
+    budget, quick  as in ``SystemSearches.infer``.
     known          has the options and the exploration of the TLC model; None for ``verify prove``.
     small_graphs  the temporal properties share them, with the values of their formulas.
     """
@@ -61,7 +60,7 @@ class InvariantSearch(Struct, dict=True):
     known: RunFindings | None = None
     quick: bool = False
     small_graphs: dict[TransitionSystem, list[StateGraph]] = field(default_factory=dict)
-    _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
+    _shared: dict[TransitionSystem, SystemSearches] = field(default_factory=dict)
 
     def attempt(
         self,
@@ -87,16 +86,14 @@ class InvariantSearch(Struct, dict=True):
 
         return run_search(search) or UnstartedAttempt()
 
-    def find_run(self, formula: Term) -> InferenceRun | None:
-        """The first search for an invariant that has stayed open.  Later ones may assume more."""
-        return next(
-            (shared.runs[formula] for shared in self._shared.values() if formula in shared.runs), None
-        )
+    def list_searches(self, formula: Term) -> list[GoalSearch]:
+        """The searches for an invariant that have not proved it.  Later ones may assume more."""
+        return [shared.unproved[formula] for shared in self._shared.values() if formula in shared.unproved]
 
     def describe_progress(self, formula: Term) -> str:
         """Where the search for an invariant stands, as a clause; empty if it has not begun."""
-        runs = [shared.runs[formula] for shared in self._shared.values() if formula in shared.runs]
-        return describe_obstacle(runs[-1]) if runs else ""
+        searches = self.list_searches(formula)
+        return describe_obstacle(searches[-1].goal) if searches else ""
 
     def _certify(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:
         """Turn the outcome into a ProofAttempt."""
@@ -137,18 +134,14 @@ class InvariantSearch(Struct, dict=True):
         assumed: tuple[Term, ...],
     ) -> tuple[Problem, Inference]:
         """Search for an invariant, as for ``attempt``. ``assumed`` are further assumptions from the model."""
-
-        trials, status = self.context.trials, self.context.status
         assumed = (*self.context.assumptions, *assumed)
         while True:
             problem = self.make_problem(goal, assumed)
             if problem.system not in self._shared:
-                self._shared[problem.system] = SharedState(
-                    self.context, GraphView(problem, trials, self._graph)
+                self._shared[problem.system] = SystemSearches(
+                    self.context, GraphView(problem, self.context.trials, self._graph), self.budget
                 )
-            shared = self._shared[problem.system]
-            run = InferenceRun(problem, shared, trials.prover, progress, status, budget=self.budget)
-            outcome = infer(run, self.quick)
+            outcome = self._shared[problem.system].infer(problem, progress, self.quick)
             if (others := _find_refuting_constants(outcome)) is None or not true_in_model():
                 return problem, outcome
             excluding = self.context.constants.exclude(others, Strength.CHOICE)

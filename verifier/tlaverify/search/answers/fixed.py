@@ -20,31 +20,30 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.search.infer.ic3.search import GuessedLemmas, Ic3Search, NoLemmas
+from tlaverify.search.invariance.engines.ic3 import SLICE
 from tlaverify.search.invariance.outcome import Inconclusive
-from tlaverify.search.invariance.stages.from_ic3 import SLICE
-from tlaverify.search.invariance.stages.state import InferenceRun
+from tlaverify.search.invariance.search import GoalSearch
 
 
-def find_fixed_invariant(run: InferenceRun, name: str) -> Inconclusive | None:
+def find_fixed_invariant(earlier: GoalSearch, name: str) -> Inconclusive | None:
     """The result of an open search, with lemmas that make the named invariant inductive in the model.
 
     It runs in a job, and goes on with the lemmas and the circuits of that search.
     """
-    problem = run.problem
-    shared = run.shared
-    if run.ic3 is None or not run.ic3.has_samples or (constants := _read_constants(problem)) is None:
+    goal = earlier.goal
+    problem = goal.problem
+    begun = earlier.ic3.begun
+    if begun is None or not begun.has_samples or (constants := _read_constants(problem)) is None:
         return None
     search = Ic3Search(
-        problem, shared.circuits, shared.proved.whole.taken, run.prover.options.seed, constants
+        problem, earlier.ic3.circuits, goal.proved.whole.taken, goal.context.prover.options.seed, constants
     )
     # What is proved for every size may rest on assumptions, so the table gets all lemmas that it needs.
     while isinstance(found := search.advance((), SLICE), GuessedLemmas) or found is NoLemmas.PAUSED:
-        run.on_status(search.progress)
+        goal.show_status(search.progress)
         if isinstance(found, GuessedLemmas) and not found.is_stable:
-            if held_for := _confirm(shared.context, problem, name, [found.typing.formula, *found.formulas]):
-                proof = shared.proved.propose_predicates(
-                    replace(problem, typing=found.typing), found.formulas
-                )
+            if held_for := _confirm(goal.context, problem, name, [found.typing.formula, *found.formulas]):
+                proof = goal.proved.propose_predicates(replace(problem, typing=found.typing), found.formulas)
                 return Inconclusive(tuple(proof.lemmas.values()), None, proof=proof, holds_for=held_for)
             search.reject(None)
         pause(Cost.PLAIN)

@@ -51,7 +51,7 @@ With 3.5, the hardest research protocol gets its invariant, but no proof of it.
 """
 _HEAD_START: Final = 10.0
 """The first verdicts take this much longer, because they pay for the types, the walks and the circuits."""
-_PATIENCE: Final = 10.0
+_PATIENCE: Final = 12.0
 """The searches end after this many nominal seconds without a verdict.  Few verdicts come later."""
 _LEAST_PROPERTY_SECONDS: Final = 3.0
 """A temporal property begins late, so it gets this much even then."""
@@ -175,9 +175,8 @@ class ProofJobs:
             attempt = self._known.attempts[check]
             if not isinstance(attempt, OpenAttempt) or attempt.proved_for or check.formula is None:
                 return
-            if (inference := self.search.find_run(check.formula)) and (
-                found := find_fixed_invariant(inference, check.name)
-            ):
+            searches = self.search.list_searches(check.formula)
+            if searches and (found := find_fixed_invariant(searches[0], check.name)):
                 self._known.attempts[check] = replace(attempt, outcome=found, objection="", assumptions=())
 
         budget = self._options.budget

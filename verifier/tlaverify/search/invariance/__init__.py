@@ -1,15 +1,18 @@
 """Prove that a state predicate is an invariant, for all values of the constants.
 
-``infer`` suggests lemmas, and ``proof_search`` fills in the few steps that stay open.  The SMT portfolio
-checks the written proof, so nothing in this package is trusted.
+Engines guess lemmas, and the table of ``verify inductive`` decides each guess.  The SMT portfolio checks the
+written proof, so nothing in this package is trusted.
 
-    proof        the graph of a model: what is proved under which assumptions, and how a proposal enters it
-    checked      checks the module of a finished proof
-    proposal     what a source of lemmas yields, and the feedback that it gets
-    decide       the one loop that proves the cells of proposals
-    turns        lets the engines of a goal take turns
-    candidates   proposes formulas or types again and again, without those that the prover rejects
-    stages       the sources, and the engines that they form
-
-``stages.infer`` is the entry point.
+    search        the entry point, with the list of engines
+    turns         lets them take turns
+    engine        their interface; ``engines`` has one file for each
+    goal          what they get: the goal, and what is known about its system
+    types         the types that are proved or doubted
+    evidence      the reachable states that walks have found
+    decide        the table: proves the cells of a guess
+    together      the table for all goals at once, without lemmas
+    consequences  derives a goal from what is proved
+    proof         the graph of a model: what is proved under which assumptions, and how a guess enters it
+    checked       checks the module of a finished proof
+    stuck         explains a goal that stays open
 """

@@ -150,17 +150,20 @@ class InvariantProof(CellBuilder):
         *,
         exhaustive: bool = False,
         locate: bool = False,
+        checks_facts: bool = False,
     ) -> CellKey | None:
         """Prove cells, and record the results in the graph.  Returns one that stays open, if any.
 
         keys        by default, all open cells.
-        exhaustive  whether to go on after a failure.  Only then are the cited auxiliary theorems checked;
-                    otherwise that is left to the check of the finished module.
+        exhaustive  whether to go on after a failure.  It implies ``checks_facts``.
         locate      whether to split each row that fails, so that the open cell names an action.
+        checks_facts  whether to check the cited auxiliary theorems now, and not only in the finished module.
 
         Raises KeyboardInterrupt.  The graph then has the results so far.
         """
-        table = self.model.open_table(self, self.prover, checks_facts=exhaustive, locates=locate)
+        table = self.model.open_table(
+            self, self.prover, checks_facts=checks_facts or exhaustive, locates=locate
+        )
         table.add(self.graph.list_open_cells() if keys is None else keys)
         if not exhaustive:
             return CellLoop(table).find_open_cell(budget)

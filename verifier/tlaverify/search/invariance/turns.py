@@ -1,11 +1,11 @@
-"""Let the engines of a goal take turns.
+"""Let the attempts at a goal take turns.
 
-The engine that has spent least since its last proof goes next.  All goals of a model share these accounts, so
-the engine that suits the model soon gets most of the time.
+The party that has spent least since its last proof goes next, and within it the attempt that has.  All goals
+of a model share these accounts, so the engine that suits the model soon gets most of the time.  Nothing here
+looks at the specification.
 """
 
-from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable
 from contextlib import ExitStack
 from typing import Final, NamedTuple
 
@@ -13,124 +13,142 @@ from tlaverify.induction.engine.trace import TRACE
 from tlaverify.induction.engine.turns import get_seconds_spent, pause
 from tlaverify.models.traces.trace import Violated
 from tlaverify.search.invariance.assumptions import AssumptionsMissing
-from tlaverify.search.invariance.decide import decide_proposals
+from tlaverify.search.invariance.decide import Attempt
+from tlaverify.search.invariance.engine import Exhausted, Party, Paused
 from tlaverify.search.invariance.outcome import Synthesised
-from tlaverify.search.invariance.proof import GraphView
-from tlaverify.search.invariance.proposal import Proposals, Wait
 
-_FIRST_SLICE: Final = 2.0
-"""The nominal seconds by which the first engine is ahead.  They suffice for most small protocols."""
+_HEAD_START: Final = 2.0
+"""The nominal seconds by which the general engine is ahead.  They suffice for most small protocols."""
 
 
-class LemmaSource(NamedTuple):
-    """A part of an engine.
+class Place(NamedTuple):
+    """Where an attempt stands.  ``handicap``: the nominal seconds by which the rest of its party is ahead."""
 
-    name   as in ``--trace`` and ``--without``.
-    share  how many of its seconds count as one.
-    """
+    party: Party = Party.SPECIAL
+    handicap: float = 0.0
+
+
+class Entrant(NamedTuple):
+    """``name`` is that of the attempt's account, and the one in ``--trace`` and ``--without``."""
 
     name: str
-    proposals: Proposals[None]
-    share: float
+    attempt: Attempt
+    place: Place = Place()
 
 
-type Engine = Iterator[LemmaSource]
-"""Sources that follow each other."""
+class _Account:
+    """The nominal seconds since the last proof.  Each proof also makes all later seconds count less."""
+
+    def __init__(self, seconds: float) -> None:
+        self._seconds = seconds
+        self._proofs = 0
+
+    def charge(self, seconds: float, has_proved: bool) -> None:
+        self._seconds = 0.0 if has_proved else self._seconds + seconds
+        self._proofs += has_proved
+
+    def predict(self, cost: float) -> float:
+        """The balance after a further part of this cost."""
+        return (self._seconds + cost) / (1 + self._proofs)
 
 
-class _RunningEngine:
-    """``cost`` is what the engine has announced for its next part; None if that needs no pause."""
+class _RunningAttempt:
+    """An attempt and its progress.
 
-    def __init__(self, goal: str, sources: Engine) -> None:
+    announced  what it has said about its next part.
+    ending     None while it goes on.
+    """
+
+    def __init__(self, goal: str, entrant: Entrant) -> None:
         self._goal: Final = goal
-        self._sources: Final = (source for source in sources if source.name not in TRACE.without)
-        self._current: LemmaSource | None = None
+        self._entrant: Final = entrant
+        self.name: Final = entrant.name
         self._seconds = 0.0
-        self.cost: float | None = None
-        self.share = 1.0
-        self.is_exhausted = False
+        self._result = "failed"
+        self.announced = Paused(0.0)
+        self.ending: Synthesised | Exhausted | None = None
 
-    def advance(self, model: GraphView) -> Synthesised | None:
-        """Go on until the current source waits or ends."""
-        self._current = self._current or next(self._sources, None)
-        if self._current is None:
-            self.is_exhausted = True
-            return None
-        self.share = self._current.share
+    @property
+    def party(self) -> Party:
+        """The one that pays for the next part."""
+        return self.announced.party or self._entrant.place.party
+
+    def advance(self) -> float:
+        """Go on until the attempt pauses or ends.  Returns the nominal seconds that this took."""
         began = get_seconds_spent()
-        result = "failed"
         try:
-            found = decide_proposals(model, self._current.proposals)
-            if isinstance(found, Synthesised):
-                result = "proved"
-            elif found is not None:
-                result = ""
+            self.announced = next(self._entrant.attempt)
+        except StopIteration as end:
+            self.ending = end.value or Exhausted()
+            if isinstance(self.ending, Synthesised):
+                self._result = "proved"
         except Violated, AssumptionsMissing:
-            result = "counterexample"
+            self._result = "counterexample"
             raise
         finally:
-            self._seconds += get_seconds_spent() - began
-            if result:
-                self.close(result)
-        self.cost = found.cost if isinstance(found, Wait) else None
-        return None if isinstance(found, Wait) else found
+            seconds = get_seconds_spent() - began
+            self._seconds += seconds
+        return seconds
 
-    def close(self, result: str = "failed") -> None:
-        if self._current is not None:
-            self._current.proposals.close()  # it may wait inside a ``with``
-            TRACE.record(self._goal, self._current.name, self._seconds, result)
-        self._current = None
-        self._seconds = 0.0
+    def close(self) -> None:
+        self._entrant.attempt.close()
+        if self._seconds or self._result != "failed":
+            TRACE.record(self._goal, self.name, self._seconds, self._result)
 
 
 class Turns:
-    """The accounts of the engines, by their names."""
+    """The accounts of a model's attempts and parties.  With a small ``budget``, the handicaps shrink too."""
 
-    def __init__(self) -> None:
-        self._fruitless: Final[defaultdict[str, float]] = defaultdict(float)
+    def __init__(self, budget: float) -> None:
+        self._scale: Final = min(1.0, budget)
+        self._attempts: Final[dict[str, _Account]] = {}
+        self._parties: Final = {
+            party: _Account(0.0 if party is Party.GENERAL else self._scale * _HEAD_START) for party in Party
+        }
 
     def take(
-        self,
-        model: GraphView,
-        goal: str,
-        engines: Mapping[str, Engine],
-        before_turn: Callable[[], Synthesised | None],
-    ) -> Synthesised | None:
-        """Run the engines until one proves the goal, or all are exhausted.
+        self, goal: str, entrants: Iterable[Entrant], before_turn: Callable[[], Synthesised | None]
+    ) -> Synthesised | list[Exhausted]:
+        """Run the attempts until one proves the goal, or all have ended.
 
         before_turn  may settle the goal with what other goals have found meanwhile.
         """
-        running = {name: _RunningEngine(goal, sources) for name, sources in engines.items()}
-        for name in list(running)[1:]:
-            self._fruitless.setdefault(name, _FIRST_SLICE)
-
-        def choose() -> str:
-            return min(
-                running,
-                key=lambda name: self._fruitless[name] + (running[name].cost or 0.0) / running[name].share,
-            )
-
+        running = []
+        endings = []
         with ExitStack() as stack:
-            for engine in running.values():
-                stack.callback(engine.close)
+            for entrant in entrants:
+                if entrant.name not in TRACE.without:
+                    self._attempts.setdefault(entrant.name, _Account(self._scale * entrant.place.handicap))
+                    running.append(_RunningAttempt(goal, entrant))
+                    stack.callback(running[-1].close)
             while running:
-                name = choose()
-                if (cost := running[name].cost) is not None:
-                    pause(cost)
-                    # Other goals may have charged the account meanwhile.
-                    if (running[choose()].cost or 0.0) > cost:
-                        continue
-                    name = choose()
-                if found := before_turn() or self._advance(model, name, running[name]):
+                chosen = self._await_turn(running)
+                if found := before_turn():
                     return found
-                if running[name].is_exhausted:
-                    del running[name]
-        return before_turn()
+                party = chosen.party
+                seconds = chosen.advance()
+                for account in (self._parties[party], self._attempts[chosen.name]):
+                    account.charge(seconds, isinstance(chosen.ending, Synthesised))
+                if isinstance(chosen.ending, Synthesised):
+                    return chosen.ending
+                if chosen.ending is not None:
+                    running.remove(chosen)
+                    endings.append(chosen.ending)
+        return endings
 
-    def _advance(self, model: GraphView, name: str, engine: _RunningEngine) -> Synthesised | None:
-        began = get_seconds_spent()
-        found = engine.advance(model)
-        self._fruitless[name] = (
-            0.0 if found else self._fruitless[name] + (get_seconds_spent() - began) / engine.share
-        )
-        return found
+    def _await_turn(self, running: list[_RunningAttempt]) -> _RunningAttempt:
+        """Let the other goals go first.  They may charge the accounts meanwhile."""
+        waited = 0.0
+        while True:
+            chosen = self._choose(running)
+            wait = chosen.announced.cost + chosen.announced.delay
+            if wait <= waited:
+                return chosen
+            waited = wait
+            pause(wait)
+
+    def _choose(self, running: list[_RunningAttempt]) -> _RunningAttempt:
+        leaders: dict[Party, _RunningAttempt] = {}
+        for one in sorted(running, key=lambda one: self._attempts[one.name].predict(one.announced.cost)):
+            leaders.setdefault(one.party, one)
+        return min(leaders.values(), key=lambda one: self._parties[one.party].predict(one.announced.cost))

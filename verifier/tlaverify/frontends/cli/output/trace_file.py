@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.induction.engine.trace import tracing
 from tlaverify.kernel.writing import append_whole, write_atomically
-lazy from tlaverify.search.invariance.stages.sources import list_traced_names
+lazy from tlaverify.search.invariance.search import list_traced_names
 
 _SUFFIX: Final = ".jsonl"
 

@@ -31,8 +31,8 @@ from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.clauses.statement import state_lemma
 from tlaverify.search.infer.cti.oracle import CTI
 from tlaverify.search.infer.mining.mine import Mine
+from tlaverify.search.invariance.goal import OpenGoal
 from tlaverify.search.invariance.outcome import Apart, Inconclusive, OpenStep
-from tlaverify.search.invariance.stages.state import InferenceRun
 
 _MAX_VARIABLES: Final = 3
 """All sets of up to so many variables are tried, and a hint about more would not help a reader."""
@@ -48,35 +48,24 @@ _JUDGEMENTS: Final = {
 }
 
 
-def explain_open_goal(run: InferenceRun, found: Inconclusive) -> Inconclusive:
+def explain_open_goal(goal: OpenGoal, found: Inconclusive) -> Inconclusive:
     """Complete the result of a search.  This does not pause, so it can follow BudgetSpent."""
-    model, problem = run.shared.proved, run.problem
-    found = prefer_lemmas_of_ic3(run, found)
-    known = run.list_related_lemmas(problem.stated)
+    model = goal.proved
+    problem = goal.problem
+    known = goal.list_related_lemmas(problem.stated)
     lemmas = [*model.statements, *(lemma.formula for lemma in found.lemmas)]
     with suspend_checkpoints():
         step = found.open
-        if mine := run.find_mine():
+        if mine := goal.find_mine():
             step = _choose_open_step(mine, problem, step, lemmas)
             known = _select_excluding(mine, problem, known)
         return replace(
             found,
             open=step and _name_column(step),
             proved=tuple(filter(None, map(model.find, known))),
-            obstacle="" if step else describe_obstacle(run) + _judge_failed_cell(run, lemmas),
+            obstacle="" if step else describe_obstacle(goal) + _judge_failed_cell(goal, lemmas),
             proof=found.proof or model.propose_predicates(problem, [*known, *problem.additions.hints]),
         )
-
-
-def prefer_lemmas_of_ic3(run: InferenceRun, found: Inconclusive) -> Inconclusive:
-    """Lemmas that have sufficed in an instance are better than a learner's, which only fit its samples."""
-    if run.ic3 is None:
-        return found
-    useful = run.ic3.sufficient or ([] if found.lemmas else run.ic3.list_likely_lemmas())
-    if not useful:
-        return found
-    proof = run.shared.proved.propose_predicates(run.problem, useful)
-    return replace(found, lemmas=tuple(proof.lemmas.values()), proof=proof)
 
 
 def _name_column(step: OpenStep) -> OpenStep:
@@ -153,40 +142,43 @@ def _splice_open_step(mine: Mine, problem: Problem, lemmas: Sequence[Term]) -> O
     return None
 
 
-def _find_failed_cell(run: InferenceRun) -> tuple[Term, int] | None:
+def _find_failed_cell(goal: OpenGoal) -> tuple[Term, int] | None:
     """The part of the goal, and the column, at which the prover has failed most often."""
-    model, problem = run.shared.proved, run.problem
+    model = goal.proved
+    problem = goal.problem
     subjects = {model.whole.name_step_goal(step).name: step for step in problem.steps}
     subjects[model.whole.name_formula(problem.searched, "Property").name] = problem.searched
     keys = (key for key, _ in model.prover.blame.most_common() if key.column != NEXT)
     return next(((subjects[key.conjunct], key.column) for key in keys if key.conjunct in subjects), None)
 
 
-def _judge_failed_cell(run: InferenceRun, lemmas: list[Term]) -> str:
+def _judge_failed_cell(goal: OpenGoal, lemmas: list[Term]) -> str:
     """Decide the failed cell for the model's constants.  Returns who is to blame, if that shows it."""
-    problem, cell = run.problem, _find_failed_cell(run)
+    problem = goal.problem
+    cell = _find_failed_cell(goal)
     if cell is None or cell[0] != problem.searched or problem.model is None:
         return ""
     found: dict[CellKey, CellDecision] = {}
     rows = {f"Row{n}": formula for n, formula in enumerate([problem.typing.formula, *lemmas])}
     with suppress(*FAILURES):
         constants = FixedConstants((make_instance(problem, problem.model.constants),))
-        CellDecider(problem.system, constants, run.prover).decide(
+        CellDecider(problem.system, constants, goal.context.trials.prover).decide(
             {**rows, "Goal": cell[0]}, [CellKey("Goal", cell[1])], found.__setitem__, is_brief=True
         )
     return next((_JUDGEMENTS.get(decision.answer.result, "") for decision in found.values()), "")
 
 
-def describe_obstacle(run: InferenceRun) -> str:
+def describe_obstacle(goal: OpenGoal) -> str:
     """Name the action at which the prover has failed, or else those that change the goal."""
-    model, problem = run.shared.proved, run.problem
+    model = goal.proved
+    problem = goal.problem
     system = problem.system
-    if (cell := _find_failed_cell(run)) is not None:
+    if (cell := _find_failed_cell(goal)) is not None:
         subject = "it" if cell[0] == problem.searched else "a premise about steps"
         if cell[1] == INIT:
             return f"{subject} is unproved for the initial states"
         return f"{subject} is unproved for {_join_names(list_parts(system.actions[cell[1] - 1], system))}"
-    if run.shared.open_types and not model.rows:
+    if goal.types.doubted and not model.rows:
         return "its types are not known to be inductive"
     own = system.find_variables(problem.stated)
     system = with_finer_actions(system, system.definitions)

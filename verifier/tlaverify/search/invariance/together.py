@@ -14,8 +14,10 @@ from tlaverify.induction.table.fixed_cells import make_decider
 from tlaverify.induction.table.options import InductiveOptions
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Term, conjunction, is_builtin
-from tlaverify.search.invariance.proposal import Aim, Proposal, Proposals, Wait
-from tlaverify.search.invariance.stages.state import InferenceRun
+from tlaverify.search.invariance.decide import Attempt, finish_proof
+from tlaverify.search.invariance.engine import Paused
+from tlaverify.search.invariance.goal import OpenGoal
+from tlaverify.search.invariance.outcome import Synthesised
 
 _SECONDS: Final = 1.0
 """Each dropped goal costs a new table.  After so many nominal seconds, the searches are the quicker way."""
@@ -23,63 +25,69 @@ _PATIENCE: Final = 1.5
 """All searches wait for a quick table, so its failed proofs may take only so many nominal seconds."""
 
 
-def propose_inductive_goals(run: InferenceRun) -> Proposals[None]:
+def prove_together(goal: OpenGoal) -> Attempt:
     """The invariants of a TLC model are seldom inductive, so at first they get only the quick tactics."""
-    yield Wait(Cost.WRITTEN)  # the other goals go first, because one that is proved alone depends on no other
-    context = run.shared.context
+    if goal.problem.steps:
+        return None
+    yield Paused()  # the other goals go first, because one that is proved alone depends on no other
+    context = goal.context
     is_named = bool(context.question.properties) or context.subject.model is None
-    yield from _propose_together(run, Cost.FULL_PROOF if is_named else Cost.WRITTEN)
+    return _prove_together(goal, Cost.FULL_PROOF if is_named else Cost.WRITTEN)
 
 
-def propose_hard_goals(run: InferenceRun) -> Proposals[None]:
-    yield Wait(Cost.FULL_PROOF)
-    yield from _propose_together(run, Cost.FULL_PROOF)
+def prove_together_patiently(goal: OpenGoal) -> Attempt:
+    if goal.problem.steps:
+        return None
+    yield Paused(Cost.FULL_PROOF)
+    return _prove_together(goal, Cost.FULL_PROOF)
 
 
-def _propose_together(run: InferenceRun, budget: float) -> Proposals[None]:
+def _prove_together(goal: OpenGoal, budget: float) -> Synthesised | None:
     """The open goals in one table.  Those that fail are dropped, and all searches get the rest."""
-    model = run.shared.proved
+    model = goal.proved
     tried = model.whole.tabled
-    if tried.get(run.problem.goal, 0.0) >= budget:
-        return
-    asked = dict.fromkeys((*(goal.term for goal in run.shared.context.goals), run.problem.goal))
-    goals = [goal for goal in asked if not model.find(goal) and tried.get(goal, 0.0) < budget]
-    tried.update(dict.fromkeys(goals, budget))
+    if tried.get(goal.problem.goal, 0.0) >= budget:
+        return None
+    asked = dict.fromkeys((*(other.term for other in goal.context.goals), goal.problem.goal))
+    claims = [claim for claim in asked if not model.find(claim) and tried.get(claim, 0.0) < budget]
+    tried.update(dict.fromkeys(claims, budget))
     # A row assumes the others, so that the proved goals are rows again, with all that they rest on.
     known = model.extract(conjunct.name for conjunct in map(model.find, asked) if conjunct)
     proved = [row.formula for row in known.rows.values() if not is_builtin(row.formula, "TRUE")]
-    deadline = get_seconds_spent() + _SECONDS * run.budget
-    run.on_status("checking whether the invariants are inductive")
+    deadline = get_seconds_spent() + _SECONDS * goal.budget
+    goal.show_status("checking whether the invariants are inductive")
     with suspend_checkpoints():
-        while goals:
-            filling = _fill_table(run, [*proved, *goals], budget)
+        while claims:
+            filling = _fill_table(goal, [*proved, *claims], budget)
             if not (failed := _list_failed(filling.cells)):
-                if _rests_on_switch(filling.cells) and len([*proved, *goals]) > 1:
-                    yield from _propose_alone(run, goals, budget)
-                yield from _propose_proved(run, filling, goals, proved)
-                return
-            kept = [goal for goal in goals if failed.isdisjoint(run.list_rows(goal))]
+                has_switch = _rests_on_switch(filling.cells) and len([*proved, *claims]) > 1
+                alone = _prove_each_alone(goal, claims, budget) if has_switch else None
+                return alone or _cite_table(goal, filling, claims, proved)
+            kept = [claim for claim in claims if failed.isdisjoint(goal.list_rows(claim))]
             if filling.cells.fixed.refuted:  # more effort cannot help
-                tried.update((goal, Cost.FULL_PROOF) for goal in goals if goal not in kept)
-            goals = kept if kept != goals and get_seconds_spent() < deadline else []
+                tried.update((claim, Cost.FULL_PROOF) for claim in claims if claim not in kept)
+            claims = kept if kept != claims and get_seconds_spent() < deadline else []
+    return None
 
 
 def _rests_on_switch(cells: CandidateCells) -> bool:
     return any(is_builtin(one, "=") for plan in cells.table.graph.plans.values() for one in plan.assumptions)
 
 
-def _propose_alone(run: InferenceRun, goals: Sequence[Term], budget: float) -> Proposals[None]:
+def _prove_each_alone(goal: OpenGoal, claims: Sequence[Term], budget: float) -> Synthesised | None:
     """A switch such as ``Lossy = FALSE`` narrows a theorem, so each goal must need it for itself."""
-    for goal in sorted(goals, key=lambda goal: goal == run.problem.goal):  # its proof ends this search
-        filling = _fill_table(run, [goal], budget)
+    result = None
+    for claim in sorted(claims, key=lambda claim: claim == goal.problem.goal):
+        filling = _fill_table(goal, [claim], budget)
         if not _list_failed(filling.cells) and not _rests_on_switch(filling.cells):
-            yield from _propose_proved(run, filling, [goal], ())
+            result = _cite_table(goal, filling, [claim], ())
+    return result
 
 
-def _fill_table(run: InferenceRun, formulas: Sequence[Term], budget: float) -> Filling:
+def _fill_table(goal: OpenGoal, formulas: Sequence[Term], budget: float) -> Filling:
     """Most tables fail, and their first hard cell shows that."""
-    context = run.shared.context
-    problem = run.problem
+    context = goal.context
+    problem = goal.problem
     trials = context.trials
     filling = Filling(
         context=context,
@@ -88,7 +96,7 @@ def _fill_table(run: InferenceRun, formulas: Sequence[Term], budget: float) -> F
         given=[("Goal", formula) for formula in formulas],
         trials=replace(trials, options=ALL_PASSES.apply(trials.prover.options)),
         options=InductiveOptions(fail_fast=True),
-        reserved=run.shared.proved.whole.taken,
+        reserved=goal.proved.whole.taken,
         needs_proofs=True,
     )
     filling.begin()
@@ -110,23 +118,23 @@ def _list_failed(cells: CandidateCells) -> set[Term]:
     return {graph.rows[key.conjunct].formula for key in keys}
 
 
-def _propose_proved(
-    run: InferenceRun, filling: Filling, goals: Sequence[Term], proved: Collection[Term]
-) -> Proposals[None]:
-    """Let the rows of the model's graph cite the lemmas of the table."""
-    model = run.shared.proved
+def _cite_table(
+    goal: OpenGoal, filling: Filling, claims: Sequence[Term], proved: Collection[Term]
+) -> Synthesised | None:
+    """Let the rows of the model's graph cite the lemmas of the table.  Returns the goal's own proof."""
+    model = goal.proved
     filling.prepare_proof()
     cells = filling.cells
     lemmas = cells.proof.write_induction()
     model.whole.taken.update(unit.identifier for unit, _ in lemmas.units)
-    system = run.problem.system
-    typing = run.problem.typing.restrict(())
+    system = goal.problem.system
+    typing = goal.problem.typing.restrict(())
     if cells.candidate.added:
         typing = build_typing(system, cells.table.graph.rows[cells.candidate.added].formula)
-    is_own = run.problem.goal in goals
-    goal = run.problem.goal if is_own else goals[0]
-    problem = replace(run.problem, goal=goal, plain=None, typing=typing)
-    proof = model.propose_predicates(problem, [other for other in (*proved, *goals) if other != goal])
+    is_own = goal.problem.goal in claims
+    claim = goal.problem.goal if is_own else claims[0]
+    problem = replace(goal.problem, goal=claim, plain=None, typing=typing)
+    proof = model.propose_predicates(problem, [other for other in (*proved, *claims) if other != claim])
     rows = tuple(proof.graph.conjuncts)
     definitions = tuple(name for name in rows if proof.graph.rows[name].definition)
     for key in proof.graph.list_open_cells():
@@ -140,8 +148,10 @@ def _propose_proved(
                 effort=FIRST_PASSES,
                 units=lemmas.units,
             )
-    feedback = yield Proposal(
-        problem, budget=Cost.PLAIN, aim=Aim.PROOF if is_own else Aim.TABLE, continues=proof
-    )
-    if feedback.holds and feedback.result:
-        run.shared.add(feedback.result)
+    result = finish_proof(proof, Cost.PLAIN)
+    if result is None or is_own:
+        return result
+    if result.checked.interrupted:
+        raise KeyboardInterrupt
+    goal.share(result)
+    return None
