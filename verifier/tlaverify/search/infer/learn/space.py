@@ -64,7 +64,7 @@ class SynthesisSpace:
                 oracles.append(self.get_oracle(problem, sample, further if oracles else first))
         if oracles:
             return oracles
-        for sample in instances.sample_series("smallest"):
+        for sample in instances.sample_simpler():
             with suppress(*TOO_LARGE):
                 return [self.get_oracle(problem, sample, first)]
         self._refusal = self._refusal or build_refusal(problem, samples[-1], first)

@@ -25,6 +25,15 @@ _LEARNERS: Final[Mapping[str, type[Learner]]] = {
     "unsat-cores": UnsatCores,
     "sorcar": Sorcar,
 }
+_SAMPLES: Final[Mapping[str, Callable[[Instances], Iterable[Sample]]]] = {
+    "small": Instances.sample_first,
+    "largest-complete": Instances.sample_largest_complete,
+    "smaller": Instances.sample_smaller,
+    "larger": Instances.sample_larger,
+    "others": Instances.sample_others,
+    "first-deep": lambda instances: instances.sample_deep()[:1],
+    "other-deep": lambda instances: instances.sample_deep()[1:],
+}
 _REQUIREMENTS: Final[Mapping[str, Callable[[Problem], bool]]] = {
     "sequences": lambda problem: bool(TypedSystem(problem.system, problem.typing.types).select_parts("Seq")),
     "quorums": lambda problem: bool(find_families(small_instances(problem.system, 2)[0])),
@@ -41,16 +50,10 @@ class SizePlan(Struct, frozen=True):
     states: int = SEARCH_STATES
     sequences: bool = False
     wider_steps: bool = False
-    deep: Sequence[tuple[int, int]] = ()
 
     def take_samples(self, which: str, instances: Instances) -> Iterable[Sample]:
         """Sample the instances that ``search``, ``held`` or ``tests`` names. Raises Violated, NotExplored."""
-        if which in ("first-deep", "other-deep"):
-            deep = instances.sample_deep(self.deep)
-            return deep[:1] if which == "first-deep" else deep[1:]
-        if which == "largest-complete":
-            return instances.sample_largest_complete()
-        return instances.sample_first() if which == "small" else instances.sample_series(which)
+        return _SAMPLES[which](instances)
 
 
 class InferenceStrategy(Struct, frozen=True):

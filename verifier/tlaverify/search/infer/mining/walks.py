@@ -1,15 +1,15 @@
 """Random walks with unusual constants, which reveal the bugs that a small model misses."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache
-from itertools import cycle, product
+from itertools import product
 from typing import Final
 
 from tlaverify.check.session.prove import Prover
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.induction.engine.turns import get_seconds_spent
-from tlaverify.induction.evidence.instances import is_flat, make_instance, resize_instance
+from tlaverify.induction.evidence.instances import is_flat, make_instance
 from tlaverify.induction.finite.problem import FixedSystem
 from tlaverify.induction.finite.unroll import ShortestViolation, UnrollTask, unroll
 from tlaverify.induction.problem.problem import Problem
@@ -25,22 +25,26 @@ from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.walks import FAILURES, MANY_STATES, WALK_SECONDS, WALK_STATES, Walks
+from tlaverify.search.infer.sizes import (
+    LARGEST,
+    SizeChange,
+    SizeKind,
+    SizeKinds,
+    Sizes,
+    select_constants,
+    vary_sizes,
+)
 from tlaverify.solvers.schedule.calls import WorkerCall
 from tlaverify.solvers.schedule.run import run_calls
 
-LARGEST: Final = 12, 12
-_MANY_PROCESSES: Final = 5, 3
-"""The size of each set and the value of each number, for finding the bugs that small models miss."""
 _MAX_WITH_FAMILIES: Final = 5
 """A larger set has too many quorums."""
-BRIEF_SHARE: Final = 0.1
+_BRIEF_SHARE: Final = 0.1
 """Most bugs that depend on a size show in the first few walks."""
-_NUMERALS: Final = range(13, 20_000)
+_NUMERALS: Final = range(LARGEST + 1, 20_000)
 """``LARGEST`` covers smaller numerals, and no walk has the time to count up to a larger one."""
 _NUMERAL_SECONDS: Final = 2.0
 """All goals of a model wait for the walks to its numerals, and most models have no such bug."""
-_STRETCH: Final = 3
-"""A number grows by this factor, so that even a logarithm of it grows."""
 _ROUNDS: Final = 8
 """A walk takes this many steps for each unit of a numeral, because other actions come in between."""
 _EXPLORED_STATES: Final = 40_000
@@ -52,47 +56,102 @@ _SYMBOLIC_BUDGET: Final = 0.002
 """With these limits on the circuit and the solver, the symbolic search takes about a second."""
 
 
-def walk_larger_instance(problem: Problem, sets: int, numbers: int, share: float) -> Iterator[Walks]:
-    """Walks with these sizes, if they can be explored.  ``share`` multiplies their states and their work."""
-    with suppress(*FAILURES):
-        constants = small_instances(problem.system, 2)[0].constants.values()
-        if any(isinstance(c, frozenset) and not is_flat(c) for c in constants):
-            sets = min(sets, _MAX_WITH_FAMILIES)
-        walks = Walks(resize_instance(problem, cycle([sets]), cycle([numbers]), 0))
-        walks.walk(int(share * MANY_STATES), share * 2 * WALK_SECONDS)
-        yield walks
-
-
 def walk_corner_cases(problem: Problem) -> Iterator[Walks]:
     """Short walks in which one constant of the model is as small as can be, or a switch flips."""
-    for constant, value in _select_used_constants(problem).items():
-        if isinstance(value, Boolean):
-            yield from _walk_changed_model(problem, {constant: boolean(not value.value)})
-        elif isinstance(value, int):
-            for small in range(min(value - 1, 1), -2, -1):  # the assumptions usually exclude 0 and -1
-                yield from _walk_changed_model(problem, {constant: small})
-        elif isinstance(value, frozenset) and value and is_flat(value):
-            least, *others = ORDER.sorted(value)  # a set of numbers often needs its 0 or 1
-            fewer = frozenset(others if isinstance(least, int) else [least])
-            for smaller in dict.fromkeys([fewer, frozenset[Value]()]):
-                if smaller != value:
-                    yield from _walk_changed_model(problem, {constant: smaller})
+    changes = SizeChange.ZERO, SizeChange.EMPTY, SizeChange.SINGLE, SizeChange.MODE
+    for constants in _vary_model(_select_used_constants(problem), changes):
+        yield from _walk_changed_model(problem, constants)
 
 
-def walk_uneven_instances(problem: Problem) -> Iterator[Walks]:
-    """Short walks with many processes, and with one large number while all others are 1."""
-    yield from walk_larger_instance(problem, *_MANY_PROCESSES, 3 * BRIEF_SHARE)
-    numbers = {
-        c: n
-        for c, n in _select_used_constants(problem).items()
-        if isinstance(n, int) and 0 < n < _NUMERALS.start
+def walk_large_instances(problem: Problem) -> Iterator[Walks]:
+    """Short walks with many processes, and with the largest sets and numbers."""
+    with suppress(*FAILURES):
+        small = small_instances(problem.system, 2)[0].constants
+        has_families = any(isinstance(value, frozenset) and not is_flat(value) for value in small.values())
+        base, kinds = _measure(small)
+        # The first one is cheap enough for more steps.
+        larger = vary_sizes(base, kinds, [SizeChange.LARGE]) or [base]
+        for sizes, share in zip(larger, (3, 1), strict=False):
+            capped = select_constants(kinds, SizeKind.SET) if has_families else ()
+            wanted = dict(sizes.change(capped, lambda size: min(size, _MAX_WITH_FAMILIES)).constants)
+            with suppress(*FAILURES):
+                constants = small_instances(problem.system, 2, sizes=wanted)[0].constants
+                walks = Walks(make_instance(problem, constants))
+                walks.walk(int(share * _BRIEF_SHARE * MANY_STATES), 2 * share * _BRIEF_SHARE * WALK_SECONDS)
+                yield walks
+
+
+def walk_uneven_numbers(problem: Problem) -> Iterator[Walks]:
+    """Short walks in which one number of the model is large, and all others are 1."""
+    used = _select_used_constants(problem).items()
+    numbers = {constant: value for constant, value in used if isinstance(value, int) and 0 < value <= LARGEST}
+    for constants in _vary_model(numbers, [SizeChange.UNEVEN]):
+        yield from _walk_changed_model(problem, constants)
+
+
+def explore_one_more_process(problem: Problem) -> Iterator[Walks]:
+    """A breadth-first search with one more model value in each set of two.  Walks miss a narrow path."""
+    constants = dict(problem.model.constants) if problem.model else {}
+    pairs = {
+        constant: value
+        for constant, value in constants.items()
+        if isinstance(value, frozenset) and len(value) == 2 and all(isinstance(e, Model) for e in value)
     }
-    for constant, value in numbers.items():
-        yield from _walk_changed_model(problem, {**dict.fromkeys(numbers, 1), constant: _STRETCH * value})
+    larger = next(_vary_model(pairs, [SizeChange.ALL_MORE]), None)
+    # Smaller numbers make up for some of the further states.
+    smaller = {c: value - 1 for c, value in constants.items() if isinstance(value, int) and value > 1}
+    end = get_seconds_spent() + _EXPLORED_SECONDS
+    for numbers in [smaller, {}] if smaller else [{}]:
+        if larger is None or get_seconds_spent() > end:
+            return
+        with suppress(*FAILURES):
+            instance = _make_allowed_instance(problem, constants | larger | numbers)
+            yield Walks(
+                instance, instance.explore(_EXPLORED_STATES, None, lambda _: get_seconds_spent() > end).states
+            )
+
+
+def _measure(constants: Mapping[Symbol, Value]) -> tuple[Sizes, SizeKinds]:
+    sizes = {}
+    kinds = {}
+    for constant, value in constants.items():
+        if isinstance(value, Boolean):
+            sizes[constant] = int(value.value)
+            kinds[constant] = SizeKind.SWITCH
+        elif isinstance(value, int):
+            sizes[constant] = value
+            kinds[constant] = SizeKind.NUMBER
+        elif isinstance(value, frozenset) and is_flat(value):
+            sizes[constant] = len(value)
+            kinds[constant] = SizeKind.SET
+    return Sizes(tuple(sizes.items())), kinds
+
+
+def _vary_model(
+    constants: Mapping[Symbol, Value], changes: Container[SizeChange]
+) -> Iterator[dict[Symbol, Value]]:
+    """For each other size of these constants, the values that change.  Sets keep the user's elements."""
+    base, kinds = _measure(constants)
+    for sizes in vary_sizes(base, kinds, changes):
+        changed = (pair for pair in sizes.constants if pair not in base.constants)
+        yield {constant: _resize_value(constant, constants[constant], size) for constant, size in changed}
+
+
+def _resize_value(constant: Symbol, value: Value, size: int) -> Value:
+    if isinstance(value, Boolean):
+        return boolean(bool(size % 2))
+    if not isinstance(value, frozenset):
+        return size
+    elements = ORDER.sorted(value)
+    if elements and isinstance(elements[0], int):  # a set of numbers often needs its 0 or 1
+        return frozenset(elements[max(0, len(elements) - size) :])
+    further = (Model(f"{constant.name}{number + 1}") for number in range(len(elements), size))
+    return frozenset([*elements[:size], *further])
 
 
 def _select_used_constants(problem: Problem) -> dict[Symbol, Value]:
-    constants, system = problem.model.constants if problem.model else {}, problem.system
+    system = problem.system
+    constants = problem.model.constants if problem.model else {}
     used = symbols_in(conjunction([system.specification, *problem.related]), system.definitions)
     return {constant: value for constant, value in constants.items() if constant in used}
 
@@ -101,7 +160,7 @@ def _walk_changed_model(problem: Problem, changes: Mapping[Symbol, Value]) -> It
     constants = problem.model.constants if problem.model else {}
     with suppress(*FAILURES):
         walks = Walks(_make_allowed_instance(problem, {**constants, **changes}))
-        walks.walk(WALK_STATES, BRIEF_SHARE * WALK_SECONDS)
+        walks.walk(WALK_STATES, _BRIEF_SHARE * WALK_SECONDS)
         yield walks
 
 
@@ -118,27 +177,6 @@ def _make_allowed_instance(problem: Problem, constants: Mapping[Symbol, Value]) 
     instance = make_instance(problem, constants)
     conditions(instance)
     return instance
-
-
-def explore_one_more_process(problem: Problem) -> Iterator[Walks]:
-    """A breadth-first search with one more model value in each set of two.  Walks miss a narrow path."""
-    constants = dict(problem.model.constants) if problem.model else {}
-    larger = {
-        constant: value | {Model(f"{constant.name}3")}
-        for constant, value in constants.items()
-        if isinstance(value, frozenset) and len(value) == 2 and all(isinstance(e, Model) for e in value)
-    }
-    # Smaller numbers make up for some of the further states.
-    smaller = {c: value - 1 for c, value in constants.items() if isinstance(value, int) and value > 1}
-    end = get_seconds_spent() + _EXPLORED_SECONDS
-    for numbers in [smaller, {}] if smaller else [{}]:
-        if not larger or get_seconds_spent() > end:
-            return
-        with suppress(*FAILURES):
-            instance = _make_allowed_instance(problem, constants | larger | numbers)
-            yield Walks(
-                instance, instance.explore(_EXPLORED_STATES, None, lambda _: get_seconds_spent() > end).states
-            )
 
 
 def search_symbolically(problem: Problem, instance: Instance, prover: Prover) -> Iterator[Walks]:

@@ -1,6 +1,6 @@
 """The small instances in which the search looks for an invariant."""
 
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from contextlib import suppress
 from copy import copy
 from functools import cache, cached_property, partial
@@ -21,17 +21,16 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.walks import spread
 from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.traces.trace import Trace, TraceSearch, Violated, search_instance
-from tlaverify.search.infer.samples.sample import Sample
-from tlaverify.search.infer.samples.sizes import (
+from tlaverify.search.infer.samples.dimensions import (
     MAX_ELEMENTS,
     MAX_NUMBERS,
-    SERIES,
     TEST_STATES,
     Dimensions,
-    Size,
     find_dimensions,
     list_subterms,
 )
+from tlaverify.search.infer.samples.sample import Sample
+from tlaverify.search.infer.sizes import SizeChange, SizeKind, Sizes, vary_sizes
 
 _MAX_WRITTEN: Final = 1_000
 """The largest number that is taken from a counterexample.  Circuits and samples grow quickly with it."""
@@ -46,6 +45,9 @@ The small ones then probably disable some action.
 """
 _STATES_PER_START: Final = 4
 """One in so many states of a sample is from the breadth-first search.  Walks from those get deeper."""
+_SMALLER_STATES: Final = 300
+_LARGER_STATES: Final = 1500
+"""These instances only hold lemmas, and a smaller one has few states."""
 _ANY_LENGTH: Final = 1_000_000
 """Stands for no limit."""
 
@@ -73,13 +75,13 @@ class Instances:
         self._large: Final = frozenset(n for n in written if n >= MAX_NUMBERS)
         self._written = self._large
         self._lowest: Final = self._find_least_number()
-        self._made: Final[dict[Size, Sample | None]] = {}
+        self._made: Final[dict[Sizes, Sample | None]] = {}
         self._seen: Final[set[tuple[object, ...]]] = set()
         self._partial: Final[dict[tuple[object, ...], TraceSearch]] = {}
         self._checked: set[Sample] = set()
         self.sample_model: Final = cache(self._sample_model)
         self._has_begun = False
-        self.largest = Size((), 2)
+        self.largest = Sizes((), 2)
         self.refused: NotExplored | None = None
         self.doubtful: Trace | None = None
 
@@ -118,18 +120,18 @@ class Instances:
         """
         dimensions = self._begin()
         best = self._grow(dimensions)
-        top = best.resize(dimensions.sets, lambda n: max(n, MAX_ELEMENTS))
+        top = best.change(dimensions.sets, lambda n: max(n, MAX_ELEMENTS))
         if dimensions.counts:
             top = replace(top, numbers=top.numbers + 1)
-        more = (top.with_set(s, MAX_ELEMENTS + 1) for s in dimensions.sets)
+        more = (top.resize({s: MAX_ELEMENTS + 1}) for s in dimensions.sets)
         if self.sample(top) is not None:
             self.largest = top
         else:
             self.largest = next((size for size in more if self._has_size(size)), best)
         # numbers such as Term are 2, so that ``n + Term`` differs from ``n + 1``
-        twos = best.resize(dimensions.parameters, lambda _: 2)
+        twos = best.change(dimensions.parameters, lambda _: 2)
         chosen = [best, self.largest, replace(self.largest, other=True), twos]
-        chosen += [best.with_set(s, n) for s in dimensions.switches for n in (1, 2)]
+        chosen += [best.resize({s: n}) for s in dimensions.switches for n in (1, 2)]
         samples = self._sample_each(dict.fromkeys(chosen))
         if not samples and self.doubtful is not None:
             raise Violated(self.doubtful)
@@ -143,20 +145,47 @@ class Instances:
         self.largest = self._grow(self._begin())
         return self._require_samples(self._sample_each([self.largest]))
 
-    def _sample_each(self, sizes: Iterable[Size], limit: int = 0) -> list[Sample]:
-        return [s for size in sizes if (s := self.sample(size, limit)) is not None]
+    def _sample_each(self, sizes: Iterable[Sizes], limit: int = 0) -> list[Sample]:
+        return list(self._sample_lazily(sizes, limit))
 
     def _require_samples(self, samples: list[Sample]) -> list[Sample]:
         if not samples:
             raise self.refused or NotExplored("no small instance has a state", self.problem.system.place)
         return samples
 
-    def sample_series(self, name: str) -> Iterator[Sample]:
-        """Lazily sample one of the ``SERIES``.  Raises Violated."""
-        series = SERIES[name]
-        for size in dict.fromkeys(series.list_sizes(self._begin(), self.largest)):
-            if not (series.only_new and size in self._made):
-                yield from self._sample_each([size], series.states)
+    def sample_simpler(self) -> Iterator[Sample]:
+        """For a system whose other circuits are too large.  Like the next three, it is lazy."""
+        dimensions = self._begin()
+        small = dimensions.small
+        numbers = dimensions.kinds.keys() - {*dimensions.sets, *dimensions.switches}
+        return self._sample_lazily([small, small.change(numbers, lambda n: min(n, 1))], 0)
+
+    def sample_smaller(self) -> Iterator[Sample]:
+        """The new instances in which one set has a single element."""
+        dimensions = self._begin()
+        sizes = vary_sizes(
+            dimensions.small, dict.fromkeys(dimensions.sets, SizeKind.SET), [SizeChange.SINGLE]
+        )
+        return self._sample_lazily((size for size in sizes if size not in self._made), _SMALLER_STATES)
+
+    def sample_larger(self) -> Iterator[Sample]:
+        """These refute lemmas that hold for short sequences and small sets by chance."""
+        dimensions = self._begin()
+        fewer = replace(self.largest, numbers=max(2, self.largest.numbers - 1))
+        sizes = (
+            *dimensions.vary(self.largest, SizeChange.LONGER),
+            *dimensions.vary(fewer, SizeChange.ALL_MORE),
+        )
+        return self._sample_lazily(sizes, _LARGER_STATES)
+
+    def sample_others(self) -> Iterator[Sample]:
+        """Each differs from the largest searched instance in one respect, on which a lemma may depend."""
+        changes = SizeChange.EMPTY, SizeChange.SINGLE, SizeChange.MODE, SizeChange.ONE_MORE, SizeChange.UNEVEN
+        return self._sample_lazily(self._begin().vary(self.largest, *changes), TEST_STATES)
+
+    def _sample_lazily(self, sizes: Iterable[Sizes], limit: int) -> Iterator[Sample]:
+        """Raises Violated."""
+        return (sample for size in sizes if (sample := self.sample(size, limit)) is not None)
 
     def sample_smallest(self) -> Sample | None:
         """The states of the smallest instance that ``sample_first`` looks at.  Raises as that does."""
@@ -165,28 +194,33 @@ class Instances:
     def measure_extent(self, samples: Container[Sample]) -> tuple[tuple[Symbol, int], ...]:
         """The sizes of the constants in the largest of these samples."""
         sizes = [size for size, sample in self._made.items() if sample is not None and sample in samples]
-        top = max(sizes, key=lambda s: (s == self.largest, sum(n for _, n in s.sets)), default=Size((), 0))
-        return tuple((s, n) for s, n in top.sets if s not in self._dimensions.switches)
+        top = max(
+            sizes, key=lambda s: (s == self.largest, sum(n for _, n in s.constants)), default=Sizes((), 0)
+        )
+        return tuple((s, n) for s, n in top.constants if s not in self._dimensions.switches)
 
-    def sample_deep(self, sizes: Iterable[Sequence[int]]) -> list[Sample]:
-        """Sample random walks for each pair (elements in a set, numbers). Raises as ``sample_first`` does."""
-        dimensions, self._spread = self._begin(), True
-        small = dimensions.small
-        out = []
-        for elements, numbers in sizes:
-            sets = tuple((s, elements if s in dimensions.growing else n) for s, n in small.sets)
-            size = replace(small, sets=sets, numbers=numbers if self._counts else small.numbers)
-            if (found := self.sample(size, TEST_STATES)) is not None:
-                out.append(found)
-                self.largest = size if elements == MAX_ELEMENTS else self.largest
-        return self._require_samples(out)
+    def sample_deep(self) -> list[Sample]:
+        """Sample random walks with many numbers, because short clauses hold by chance if those end early.
 
-    def _has_size(self, size: Size) -> bool:
+        The first instance has overlapping majorities.  The others refute what depends on its size.  Raises as
+        ``sample_first`` does.
+        """
+        dimensions = self._begin()
+        self._spread = True
+        small = replace(dimensions.small, numbers=MAX_NUMBERS) if self._counts else dimensions.small
+        first, *rest = dimensions.vary(small, SizeChange.ALL_MORE) or [small]
+        fewer = (replace(size, numbers=min(size.numbers, MAX_NUMBERS - 1)) for size in rest)
+        samples = self._sample_each(dict.fromkeys([first, small, *fewer]), TEST_STATES)
+        if self.sample(first) is not None:
+            self.largest = first
+        return self._require_samples(samples)
+
+    def _has_size(self, size: Sizes) -> bool:
         """Whether there is an instance whose sets have exactly these sizes."""
         sample = self.sample(size)
         constants = {} if sample is None else sample.instance.constants
         sets = {s: v for s, v in constants.items() if s in self._dimensions.sets and isinstance(v, frozenset)}
-        return bool(sets) and all(len(v) == dict(size.sets)[s] for s, v in sets.items())
+        return bool(sets) and all(len(v) == dict(size.constants)[s] for s, v in sets.items())
 
     @cached_property
     def _dimensions(self) -> Dimensions:
@@ -215,13 +249,13 @@ class Instances:
         written = (-n.value for n in negated if isinstance(n, Num) and n.value <= MAX_NUMBERS)
         return min((*integers, *written), default=0)
 
-    def _grow(self, dimensions: Dimensions) -> Size:
+    def _grow(self, dimensions: Dimensions) -> Sizes:
         """Increase the small size in each dimension, as long as the exploration is complete."""
         size = dimensions.small
-        ways: list[Callable[[Size], Size | None]] = [partial(_add_element, s) for s in dimensions.growing]
+        ways: list[Callable[[Sizes], Sizes | None]] = [partial(_add_element, s) for s in dimensions.growing]
         if dimensions.counts:
             ways.append(self._add_number)
-        if size.longest:
+        if size.length:
             ways.append(_lengthen_sequences)
         if (start := self.sample(size)) is not None and not start.complete:
             return size
@@ -233,7 +267,7 @@ class Instances:
                     ways.remove(widen)
         return size
 
-    def _try_size(self, size: Size) -> Sample | None:
+    def _try_size(self, size: Sizes) -> Sample | None:
         """The sample of this size; None if it has too many states."""
         if size in self._made:
             return self.sample(size)
@@ -242,12 +276,12 @@ class Instances:
             self._made[size] = found
         return found
 
-    def _add_number(self, size: Size) -> Size | None:
+    def _add_number(self, size: Sizes) -> Sizes | None:
         sample = self._made.get(size)  # constants and numerals may have added numbers
         count = max(size.numbers, sum(0 <= n < MAX_NUMBERS for n in sample.bounds.numbers) if sample else 0)
         return replace(size, numbers=count + 1) if count < MAX_NUMBERS else None
 
-    def sample(self, size: Size, limit: int = 0) -> Sample | None:
+    def sample(self, size: Sizes, limit: int = 0) -> Sample | None:
         """Sample the instance of this size. Returns None if it does not exist or repeats another size.
 
         Raises Violated.
@@ -270,23 +304,23 @@ class Instances:
                 raise Violated(search.trace)
             self.doubtful = self.doubtful or search.doubtful
 
-    def _take_sample(self, size: Size, limit: int, partly: bool = True) -> Sample | None:
+    def _take_sample(self, size: Sizes, limit: int, partly: bool = True) -> Sample | None:
         system = self.problem.system
         try:
-            found = small_instances(system, 2, sizes=dict(size.sets))[-1 if size.other else 0]
+            found = small_instances(system, 2, sizes=dict(size.constants))[-1 if size.other else 0]
         except NotExplored:
             return None
-        width = self._width if size.longest else _ANY_LENGTH
+        width = self._width if size.length else _ANY_LENGTH
         used = {s: v for s, v in found.constants.items() if s in self._dimensions.used}
         bounds = StateBounds.of(
             size.numbers,
             constants=used,
             least=self._lowest,
             written=self._written,
-            longest=size.longest,
+            longest=size.length,
             width=width,
         )
-        return self._explore_instance(found.constants, bounds, limit, size.longest, partly)
+        return self._explore_instance(found.constants, bounds, limit, size.length, partly)
 
     def sample_like(self, found: Counterexample) -> Sample | None:
         """Sample the instance of a counterexample, with bounds that include its numbers.
@@ -348,13 +382,13 @@ class Instances:
         return sample
 
 
-def _add_element(constant: Symbol, size: Size) -> Size | None:
-    count = dict(size.sets)[constant]
-    return size.with_set(constant, count + 1) if count < MAX_ELEMENTS else None
+def _add_element(constant: Symbol, size: Sizes) -> Sizes | None:
+    count = dict(size.constants)[constant]
+    return size.resize({constant: count + 1}) if count < MAX_ELEMENTS else None
 
 
-def _lengthen_sequences(size: Size) -> Size | None:
-    return replace(size, longest=size.longest + 1) if size.longest < MAX_NUMBERS else None
+def _lengthen_sequences(size: Sizes) -> Sizes | None:
+    return replace(size, length=size.length + 1) if size.length < MAX_NUMBERS else None
 
 
 def _list_sequences(value: Value) -> Iterator[tuple[Value, ...]]:

@@ -46,8 +46,7 @@ def _walk_larger_instances(goal: OpenGoal) -> Iterator[Walks]:
     problem = goal.problem
     if mine := goal.find_mine():
         yield from mine.evidence
-    yield from walks.walk_larger_instance(problem, *walks.LARGEST, walks.BRIEF_SHARE)
-    uneven = list(walks.walk_uneven_instances(problem))
-    yield from uneven
-    if uneven and problem.model:
-        yield from walks.search_symbolically(problem, uneven[0].instance, goal.context.trials.prover)
+    larger = [*walks.walk_large_instances(problem), *walks.walk_uneven_numbers(problem)]
+    yield from larger
+    if larger and problem.model:
+        yield from walks.search_symbolically(problem, larger[0].instance, goal.context.trials.prover)
