@@ -47,13 +47,13 @@ FIRST_ATTEMPTS: Final = ("no-lemmas", "table", "hints", "corner-cases", "own-pre
 SEARCHES: Final = {
     "ic3": Place(Party.GENERAL),
     "cells": Place(),
-    "mining": Place(),
-    "other-constants": Place(),
-    "predecessors": Place(handicap=3.0),
+    "mining": Place(handicap=1.0),
+    "predecessors": Place(handicap=1.0),
+    "other-constants": Place(handicap=2.0),
     "learners": Place(handicap=3.0),
     "hard-table": Place(Party.TABLE),
 }
-"""These take turns."""
+"""These take turns.  The handicaps put those first that settle most goals in their first second."""
 _QUICK_ATTEMPTS: Final = ("hints", "mining")
 """What ``verify prove`` tries briefly before its own strategies."""
 _QUICK_SECONDS: Final = 4.0

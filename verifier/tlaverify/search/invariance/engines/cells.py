@@ -58,7 +58,7 @@ class CellsEngine(LemmaEngine):
         self._rejections = 0
         with suppress(*TOO_LARGE):
             for supply in self._supplies:
-                paused = Paused(Cost.WRITTEN if supply is Supply.NOTHING else Cost.PROOF, share)
+                paused = Paused(delay=share if supply is Supply.NOTHING else share + Cost.SEARCH)
                 yield paused
                 goal.show_status("choosing lemmas for fixed constants")
                 with suspend_checkpoints():
