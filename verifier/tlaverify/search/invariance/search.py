@@ -93,7 +93,6 @@ class SystemSearches:
         goal = OpenGoal(
             problem, self._context, self._proved, self._types, self._evidence, on_stage, self._budget
         )
-        goal.show_status("trying a proof without lemmas")
         require_consistent(problem, self._context.trials.prover)
         search = GoalSearch(goal, self)
         self.unproved[problem.goal] = search
@@ -129,6 +128,7 @@ class GoalSearch:
     def run(self, quick: bool) -> Inference:
         goal = self.goal
         try:
+            goal.show_status("trying a proof without lemmas")
             if quick:
                 return self._try_briefly() or Inconclusive((), None)
             result = self._search()

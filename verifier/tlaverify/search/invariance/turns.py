@@ -37,15 +37,19 @@ class Entrant(NamedTuple):
 
 
 class _Account:
-    """The nominal seconds since the last proof.  Each proof also makes all later seconds count less."""
+    """The nominal seconds since the last proof.
 
-    def __init__(self, seconds: float) -> None:
+    is_rewarded  whether each proof also makes all later seconds count less.
+    """
+
+    def __init__(self, seconds: float, is_rewarded: bool = True) -> None:
         self._seconds = seconds
+        self._is_rewarded: Final = is_rewarded
         self._proofs = 0
 
     def charge(self, seconds: float, has_proved: bool) -> None:
         self._seconds = 0.0 if has_proved else self._seconds + seconds
-        self._proofs += has_proved
+        self._proofs += has_proved and self._is_rewarded
 
     def predict(self, cost: float) -> float:
         """The balance after a further part of this cost."""
@@ -102,9 +106,9 @@ class Turns:
     def __init__(self, budget: float) -> None:
         self._scale: Final = min(1.0, budget)
         self._attempts: Final[dict[str, _Account]] = {}
-        self._parties: Final = {
-            party: _Account(0.0 if party is Party.GENERAL else self._scale * _HEAD_START) for party in Party
-        }
+        self._parties: Final = {party: _Account(self._scale * _HEAD_START) for party in Party}
+        # It goes first, so it gets the easy goals.  That says little about the hard ones.
+        self._parties[Party.GENERAL] = _Account(0.0, is_rewarded=False)
 
     def take(
         self, goal: str, entrants: Iterable[Entrant], before_turn: Callable[[], Synthesised | None]
