@@ -23,6 +23,7 @@ GUARDS = {
     "Synod": r"/\ promise[a] = b",
     "Relay": r"/\ holds = {}" + "\n           ",
     "Counter": r"/\ ticket[c] = serving",
+    "Stages": r"/\ ~locked",
 }
 
 
@@ -39,6 +40,7 @@ def copy(name: str, folder: Path, old: str = "", new: str = "") -> None:
         ("Synod", r"<<a, b, v>> \in votes => <<b, v>> \in offers"),
         ("Relay", r"=> r \in holds"),
         ("Counter", "issued"),
+        ("Stages", r'pc[p] \in {"read", "add", "write", "leave"} => locked'),
     ],
 )
 def test_lemmas_are_found_in_the_users_words(name: str, words: str, run_verify: Run, tmp_path: Path) -> None:
@@ -67,6 +69,17 @@ def test_a_step_out_of_a_stated_type_is_not_cut(run_verify: Run, tmp_path: Path)
         module.read_text(encoding="utf-8").replace("issued \\in Nat", "issued \\in 0..1"), encoding="utf-8"
     )
     assert run_verify(f"infer Counter.tla --property Safe {FLAGS}").code == 10
+
+
+def test_a_positive_number_may_exceed_the_lengths(run_verify: Run, tmp_path: Path) -> None:
+    copy("Mailbox", tmp_path, "clock = 0", "clock = 5")
+    module = tmp_path / "Mailbox.tla"
+    text = module.read_text(encoding="utf-8").replace(r"clock \in Nat", r"clock \in Nat \ {0}")
+    module.write_text(text.replace(".time < clock", ".time > clock"), encoding="utf-8")
+    done = run_verify(f"infer Mailbox.tla --property Safe --trace log.jsonl {FLAGS}")
+    log = map(json.loads, (tmp_path / "log.jsonl").read_text(encoding="utf-8").splitlines())
+    assert done.code == 10
+    assert any(entry["tactic"] == "ic3" and entry["result"] == "counterexample" for entry in log)
 
 
 def test_the_same_seed_gives_the_same_lemmas(installed: str, tmp_path: Path) -> None:
@@ -101,6 +114,58 @@ def test_its_false_twin_gets_no_such_answer(run_verify: Run, tmp_path: Path) -> 
         run_verify, tmp_path, r"up \ {s} /\ lit' = ~lit", r"up \ {s} /\ lit' = (~lit \/ up = Switch)"
     )
     assert done.code == 10 and "holds_for" not in done.json
+
+
+def _explore_logbook(run_verify: Run, folder: Path, limits: str, old: str = "", new: str = "") -> str:
+    """For what the invariant holds; empty if there is no such answer."""
+    copy("Logbook", folder, old, new)
+    model = f"SPECIFICATION Spec INVARIANT Safe CONSTANT Switch = {{a, b, c}} {limits}"
+    (folder / "Logbook.cfg").write_text(model, encoding="utf-8")
+    done = run_verify(f"infer Logbook.tla --max-states 3 --budget 0.15 --json {FLAGS}")
+    assert done.code == 11, done.text
+    return str(done.json.get("holds_for", ""))
+
+
+@pytest.mark.parametrize(
+    ("limits", "within"),
+    [
+        ("CONSTRAINT Young", "Young"),
+        ("ACTION_CONSTRAINT Honest", "Honest"),
+        ("CONSTRAINT Old", None),
+        ("", None),
+    ],
+)
+def test_an_answer_names_its_constraints(
+    limits: str, within: str | None, run_verify: Run, tmp_path: Path
+) -> None:
+    expected = f"Switch = {{a, b, c}} (Logbook.cfg) within {within}" if within else ""
+    assert _explore_logbook(run_verify, tmp_path, limits) == expected
+
+
+def test_the_goal_must_survive_a_forbidden_step(run_verify: Run, tmp_path: Path) -> None:
+    assert not _explore_logbook(run_verify, tmp_path, "ACTION_CONSTRAINT Honest", r"/\ up # {} ")
+
+
+def test_a_needless_constraint_is_not_named(run_verify: Run, tmp_path: Path) -> None:
+    held = _explore_logbook(run_verify, tmp_path, "CONSTRAINT Young", r"\/ Flicker")
+    assert held == "Switch = {a, b, c} (Logbook.cfg)"
+
+
+def test_a_bounded_queue_of_any_numbers_gets_an_answer(run_verify: Run, tmp_path: Path) -> None:
+    copy("Mailbox", tmp_path)
+    (tmp_path / "Mailbox.cfg").write_bytes((MODELS / "Mailbox.cfg").read_bytes())
+    done = run_verify(f"infer Mailbox.tla --budget 0.15 --json {FLAGS}")
+    assert (done.code, done.json["holds_for"]) == (11, "Switch = {a, b, c} (Mailbox.cfg)")
+    lemmas = " ".join(f"--lemma '{lemma['formula']}'" for lemma in done.json["lemmas"])
+    assert "Len(box) <= 1" in lemmas
+    assert run_verify(f"inductive Mailbox.tla --fixed-constants --jobs 1 {lemmas}").code == 0
+
+
+def test_a_queue_that_grows_later_gets_none(run_verify: Run, tmp_path: Path) -> None:
+    copy("Mailbox", tmp_path, "Post == box = <<>>", r"Post == (box = <<>> \/ clock > 1000)")
+    (tmp_path / "Mailbox.cfg").write_bytes((MODELS / "Mailbox.cfg").read_bytes())
+    done = run_verify(f"infer Mailbox.tla --budget 0.15 --json {FLAGS}")
+    assert done.code == 11 and "holds_for" not in done.json
 
 
 def test_an_open_search_hands_over_its_lemmas(run_verify: Run, tmp_path: Path) -> None:

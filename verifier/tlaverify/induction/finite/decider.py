@@ -62,6 +62,7 @@ class CellDecider(Struct, frozen=True, dict=True):
     guessed     formulas that limit some variables, which the invariant leaves without a usable type.  They
                 are further premises, so a counterexample is real, but no cell *holds*.
     fills_gaps  as in ``FixedSystem``.
+    step_constraints  actions that each step satisfies besides its column.  The answers say nothing of others.
     """
 
     system: TransitionSystem
@@ -71,6 +72,7 @@ class CellDecider(Struct, frozen=True, dict=True):
     generated: Mapping[Symbol, Term] = field(default_factory=dict)
     guessed: Mapping[Symbol, Term] = field(default_factory=dict)
     fills_gaps: bool = False
+    step_constraints: tuple[Term, ...] = ()
 
     @property
     def is_decisive(self) -> bool:
@@ -168,7 +170,8 @@ class CellDecider(Struct, frozen=True, dict=True):
     @cached_property
     def _formulas(self) -> tuple[Term, ...]:
         system = self.system
-        return system.init, *(a.closed for a in system.actions), builtin("UNCHANGED", system.subscript)
+        steps = (conjunction([action.closed, *self.step_constraints]) for action in system.actions)
+        return system.init, *steps, builtin("UNCHANGED", system.subscript)
 
     def fix_systems(self, invariant: Mapping[str, Term]) -> list[FixedSystem]:
         """One for each instance of the constants."""

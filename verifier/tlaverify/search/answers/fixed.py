@@ -1,50 +1,63 @@
-"""Look for an invariant that holds for the constants of the TLC model, if its states are too many to list.
+"""Look for an invariant that holds for the constants of the TLC model, if not all its states were listed.
 
-Only the table of ``verify inductive --fixed-constants`` decides that it does.
+Only the exact check of ``verify inductive --fixed-constants`` decides that it does.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 
 from tlaverify.induction.engine.turns import Cost, pause
+from tlaverify.induction.finite.constrained import ModelConstraints, holds_within
+from tlaverify.induction.finite.problem import list_tlc_operators
+from tlaverify.induction.problem.images import state_by_fields
 from tlaverify.induction.problem.problem import Problem
 from tlaverify.induction.question.context import QuestionContext
-from tlaverify.induction.question.subject import Subject
+from tlaverify.induction.question.subject import Question, Subject
+from tlaverify.induction.table.fixed_cells import make_decider
 from tlaverify.induction.table.options import InductiveOptions
+from tlaverify.induction.table.reading import read_candidate
 from tlaverify.induction.table.run import check_candidate
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.structs import replace
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
 from tlaverify.search.infer.ic3.search import GuessedLemmas, Ic3Search, NoLemmas
+from tlaverify.search.infer.ic3.sizes import FixedModel
 from tlaverify.search.invariance.outcome import Inconclusive
 from tlaverify.search.invariance.stages.from_ic3 import SLICE
 from tlaverify.search.invariance.stages.state import InferenceRun
 
 
-def find_fixed_invariant(run: InferenceRun, name: str) -> Inconclusive | None:
+def find_fixed_invariant(run: InferenceRun, name: str, is_listed: bool = False) -> Inconclusive | None:
     """The result of an open search, with lemmas that make the named invariant inductive in the model.
 
     It runs in a job, and goes on with the lemmas and the circuits of that search.
+
+    is_listed  whether all states within the model's constraints were explored.  Only an answer that does not
+               rest on them would be news.
     """
     problem = run.problem
     shared = run.shared
+    context = shared.context
     if run.ic3 is None or not run.ic3.has_samples or (constants := _read_constants(problem)) is None:
         return None
-    search = Ic3Search(
-        problem, shared.circuits, shared.proved.whole.taken, run.prover.options.seed, constants
-    )
+    model = FixedModel(constants, ModelConstraints() if is_listed else _read_constraints(context.subject))
+    search = Ic3Search(problem, shared.circuits, shared.proved.whole.taken, run.prover.options.seed, model)
     # What is proved for every size may rest on assumptions, so the table gets all lemmas that it needs.
     while isinstance(found := search.advance((), SLICE), GuessedLemmas) or found is NoLemmas.PAUSED:
         run.on_status(search.progress)
         if isinstance(found, GuessedLemmas) and not found.is_stable:
-            if held_for := _confirm(shared.context, problem, name, [found.typing.formula, *found.formulas]):
-                proof = shared.proved.propose_predicates(
-                    replace(problem, typing=found.typing), found.formulas
-                )
+            types = {v: state_by_fields(type_, problem.system.own) for v, type_ in found.typing.types.items()}
+            typing = found.typing.with_types(types)
+            lemmas = [*found.lengths, *found.formulas]
+            question = _ask(context, problem, name, [typing.formula, *lemmas])
+            if held_for := _confirm(context, question, bool(model.constraints.names)):
+                restated = [] if typing is found.typing else [typing.formula]  # the table would not find it
+                typed = replace(problem, typing=found.typing)
+                proof = shared.proved.propose_predicates(typed, [*restated, *lemmas])
                 return Inconclusive(tuple(proof.lemmas.values()), None, proof=proof, holds_for=held_for)
             search.reject(None)
         pause(Cost.PLAIN)
@@ -59,25 +72,56 @@ def _read_constants(problem: Problem) -> Mapping[Symbol, Value] | None:
     return {**system.examples, **system.atoms} if is_whole else None
 
 
+def _read_constraints(subject: Subject) -> ModelConstraints:
+    """Without those that read TLC's own state, such as the level.  No circuit has that."""
+    with suppress(DiagnosticError):
+        if subject.model is not None:
+            finite = subject.model.finite(subject.system)
+            instance = finite.instance
+            definitions = {**instance.system.definitions, **instance.replaced}
+            states, steps = (
+                {n: f for n, f in own.items() if not list_tlc_operators([f], instance, definitions, True)}
+                for own in (finite.constraints, finite.action_constraints)
+            )
+            return ModelConstraints((*states.values(),), (*steps.values(),), (*states, *steps))
+    return ModelConstraints()
+
+
 def _identify(subject: Subject) -> tuple[Term, str]:
     """A question that names its invariant may choose another specification or configuration."""
     return subject.system.specification, subject.model.name if subject.model else ""
 
 
-def _confirm(context: QuestionContext, problem: Problem, name: str, lemmas: list[Term]) -> str:
-    """The constants for which the table finds the invariant inductive with the lemmas; else empty."""
+def _ask(context: QuestionContext, problem: Problem, name: str, lemmas: Sequence[Term]) -> Question:
     names = NamesAt(problem.system.module.scope)
-    question = replace(
-        context.question,
-        properties=(name,),
-        hints=(),
-        lemmas=tuple(show(lemma, names=names) for lemma in lemmas),
-    )
+    texts = tuple(show(lemma, names=names) for lemma in lemmas)
+    return replace(context.question, properties=(name,), hints=(), lemmas=texts)
+
+
+def _confirm(context: QuestionContext, question: Question, may_constrain: bool) -> str:
+    """The constants for which the invariant is inductive with the lemmas, and any constraints; else empty."""
     options = InductiveOptions(context.roots, fixed_constants=True, fail_fast=True, status=context.status)
     with suppress(DiagnosticError):  # the question for every size has its own answer
         table = check_candidate(question, context.prover, options, context.workspace)
         if table.interrupted:
             raise KeyboardInterrupt
-        if table.passes and not table.bounds and _identify(table.subject) == _identify(context.subject):
-            return table.scope.constants.describe() or "the module as written"
+        if _identify(table.subject) != _identify(context.subject):
+            return ""
+        constants = table.scope.constants.describe() or "the module as written"
+        if table.passes and not table.bounds:
+            return constants
+        if may_constrain and (names := _confirm_within(context, question, options)):
+            return f"{constants} within {' and '.join(names)}"
     return ""
+
+
+def _confirm_within(outer: QuestionContext, question: Question, options: InductiveOptions) -> Sequence[str]:
+    """The names of the model's constraints, if the invariant is inductive within them."""
+    context, given = read_candidate(question, outer.prover, options, outer.workspace)
+    formulas = [formula for _, formula in given]
+    goal = conjunction(formulas[: -len(question.lemmas)])
+    lemmas = formulas[-len(question.lemmas) :]
+    constraints = _read_constraints(context.subject)
+    system, _ = context.assume_model()
+    decider = make_decider(context, system, conjunction(formulas), only_model=True)
+    return constraints.names if holds_within(decider, goal, lemmas, constraints) else ()

@@ -5,19 +5,20 @@ It only guesses.  The table proves its lemmas, and the evaluator replays its tra
 For all sizes:
 
     sorts, layout, cases   the ranges of variables, the parts of the state, and those of the actions
-    vocabulary             predicates and cubes; ``atoms``, ``text_atoms`` and ``numbers`` fill it
+    vocabulary             predicates and cubes; ``atoms`` fills it, with ``text_atoms``, ``numbers``
+                           and ``regions``
     sizes, blueprint       the instances, and what they share
 
 In one instance:
 
     latches, states, actions, machine   the circuit; ``gates`` transforms and simulates it
     literals, offer        the ground literals
-    walks, samples         reachable states
+    walks, samples         reachable states; ``lengths`` reads bounds from them
     beam, proposals        cheap cubes that no sample satisfies
     clauses, queries, support, frames   the SAT queries, and IC3 itself
 
 ``search`` is the entry point.  It visits the instances of ``growth``, which ``circuits`` keeps for all goals.
-``statement`` and ``labels`` write the lemmas, and ``replay`` the traces.
+``statement``, ``labels`` and ``ranges`` write the lemmas, and ``replay`` the traces.
 """
 
 import os

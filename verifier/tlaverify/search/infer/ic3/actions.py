@@ -18,6 +18,7 @@ from tlaverify.encodings.finite.step import StepBuilder
 from tlaverify.encodings.finite.symbolic import ALWAYS, NEVER, Ternary, TooLarge, two_valued
 from tlaverify.kernel.binders import exists
 from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Bound, Symbol, Term, conjunction, is_builtin_of
 from tlaverify.models.evaluate.values import Value
 from tlaverify.search.infer.ic3.cases import GuardedCase
@@ -34,8 +35,10 @@ class GroundCase(Struct, frozen=True):
     """A case with values for its parameters.
 
     action    the index of the system's action.
+    uncut     that the next state is within our bounds, or else escapes.
     possible  that the guard is true or undefined, as the prover sees it, and that the step is not cut.
-    enabled   that the guard is true, and that the latches can represent the next state.
+    enabled   that the guard is true, the step goes on, and the latches can represent the next state.
+    goes_on   that the model's action constraints allow the step.  If not, only the goal must hold after it.
     escapes   for a variable, that its next value is not in its type.
     changes   the next value of each latch that may change.
     inputs    the choices that remain.
@@ -43,8 +46,10 @@ class GroundCase(Struct, frozen=True):
     """
 
     action: int
+    uncut: Lit
     possible: Lit
     enabled: Lit
+    goes_on: Lit
     escapes: dict[Symbol, Lit]
     changes: dict[Lit, Lit]
     inputs: list[Lit]
@@ -134,7 +139,7 @@ class ActionGrounder:
         guard, after = StepBuilder(grounder, [*states.now.state], {**states.now.state}).build(
             formula, {**values}
         )
-        guard = grounder.combine.all_of((given, guard))
+        guard = grounder.combine.all_of((given, two_valued(states.within), guard))
         if guard.fails == TRUE:
             return None
         changes: dict[Lit, Lit] = {}
@@ -146,13 +151,18 @@ class ActionGrounder:
                 is_typed = grounder.formula(states.state_type(variable), {}, SymbolicFrame(after, None)).holds
                 escapes[variable] = circuit.and_((-fits[-1], -is_typed))
         is_whole = circuit.and_(fits)
-        possible = circuit.and_((-guard.fails, circuit.or_([is_whole, *escapes.values()])))
+        uncut = circuit.or_([is_whole, *escapes.values()])
+        step = SymbolicFrame(states.now.state, SymbolicFrame(after, None))
+        allowed = (grounder.formula(one, {}, step) for one in states.sized.constraints.steps)
+        goes_on = circuit.and_(-truth.fails for truth in allowed)
         action = GroundCase(
             number,
-            possible,
-            circuit.and_((guard.holds, is_whole)),
-            escapes,
-            changes,
+            uncut=uncut,
+            possible=circuit.and_((-guard.fails, uncut)),
+            enabled=circuit.and_((guard.holds, is_whole, goes_on)),
+            goes_on=goes_on,
+            escapes=escapes,
+            changes=changes,
             inputs=[],
             is_first=states.is_first_of_orbit([*values.values()]),
         )
@@ -167,11 +177,19 @@ class ActionGrounder:
         ).apply
         changes = {latch: new for latch, value in action.changes.items() if (new := solve(value)) != latch}
         escapes = {variable: solve(lit) for variable, lit in action.escapes.items()}
-        possible = solve(action.possible)
-        enabled = solve(action.enabled)
-        inputs = self._list_inputs([possible, enabled, *escapes.values(), *changes.values()])
-        return GroundCase(
-            action.action, possible, enabled, escapes, changes, inputs=inputs, is_first=action.is_first
+        uncut, possible, enabled, goes_on = map(
+            solve, (action.uncut, action.possible, action.enabled, action.goes_on)
+        )
+        inputs = self._list_inputs([uncut, possible, enabled, goes_on, *escapes.values(), *changes.values()])
+        return replace(
+            action,
+            uncut=uncut,
+            possible=possible,
+            enabled=enabled,
+            goes_on=goes_on,
+            escapes=escapes,
+            changes=changes,
+            inputs=inputs,
         )
 
     def _list_inputs(self, roots: Sequence[Lit]) -> list[Lit]:

@@ -11,11 +11,11 @@ from typing import Final
 from tlaverify.kernel.binders import free_variables
 from tlaverify.kernel.mentions import reached_subterms, variables_in
 from tlaverify.kernel.term import Apply, Symbol, Term, builtin, is_builtin, is_builtin_of, negation, ref
-from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.infer.ic3.cases import GuardedCase
 from tlaverify.search.infer.ic3.layout import PartForm, PartLayout
 from tlaverify.search.infer.ic3.numbers import add_number_atoms
+from tlaverify.search.infer.ic3.regions import add_regions
 from tlaverify.search.infer.ic3.sorts import NAT, RangeSorts
 from tlaverify.search.infer.ic3.text_atoms import TextAtoms
 from tlaverify.search.infer.ic3.vocabulary import (
@@ -59,13 +59,15 @@ def collect_atoms(
     _add_latches(vocabulary, parts)
     _add_sides(vocabulary, system)
     _add_equations(vocabulary, parts)
-    add_number_atoms(vocabulary, parts, text, numerals_in(system, [system.init, system.next, *goals]))
-    for formula in text.formulas:
+    add_number_atoms(vocabulary, parts, text, system, goals)
+    for formula in map(sorts.generalise_heads, text.formulas):
         cost = _TEXT_COST if sorts.reads_state(formula) else SIDE_COST
         if (count := _count_parts(formula, system)) <= _MAX_PARTS:
             vocabulary.add_atom(formula, cost + PART_COST * max(0, count - 1))
     _add_projections(vocabulary, parts)
+    _add_absences(vocabulary, parts)
     _add_widened(vocabulary, text.searches)
+    add_regions(vocabulary, parts, cases)
     for sort in sorts.used:  # looking up a type may have added one
         vocabulary.add_distinct(sort)
     return vocabulary
@@ -142,6 +144,19 @@ def _add_projections(vocabulary: PredicateVocabulary, parts: Sequence[PartLayout
                     vocabulary.add_clause(
                         QuantifiedCube(sorts, (CubeLiteral(number, variables),)), hidden, _QUANTIFIED_COST
                     )
+
+
+def _add_absences(vocabulary: PredicateVocabulary, parts: Sequence[PartLayout]) -> None:
+    """That a sequence has no entry of some kind.  In a lemma's conclusion, it has one."""
+    for sequence in (part for part in parts if part.form is PartForm.SEQUENCE):
+        entries = (part for part in sequence.parts[0].walk() if part.form is PartForm.SCALAR)
+        for test in (test for part in entries for test in part.list_tests()):
+            if (number := vocabulary.add_atom(test, PLAIN_COST, PredicateRole.LATCH)) is not None:
+                variables = free_variables(test)
+                literal = CubeLiteral(number, tuple(range(len(variables))))
+                hidden = [n for n, variable in enumerate(variables) if variable not in sequence.path.free]
+                cube = QuantifiedCube(vocabulary.predicates[number].sorts, (literal,))
+                vocabulary.add_clause(cube, hidden, _QUANTIFIED_COST)
 
 
 def _add_widened(vocabulary: PredicateVocabulary, searches: Sequence[tuple[Apply, list[Term]]]) -> None:

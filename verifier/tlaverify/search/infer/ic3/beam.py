@@ -12,8 +12,11 @@ from tlaverify.search.infer.ic3.vocabulary import PLAIN_COST, VARIABLE_COST
 
 MAX_COST: Final = 12 * PLAIN_COST
 _WIDTH: Final = 32
-_INCIDENTAL_COST: Final = 25
-"""For a literal that is true in the bad state, but is not among the causes of its bad step."""
+_INCIDENTAL_COST: Final = PLAIN_COST
+"""For a literal that is true in the bad state, but is not among the causes of its bad step.
+
+Such a literal often reads a dead variable, which then needs lemmas of its own.
+"""
 _WEIGHTS: Final = np.array([int(16 * 8 ** (cost / PLAIN_COST)) for cost in range(MAX_COST)], np.int64)
 """A plain atom must divide the examples by eight to be worth its cost."""
 

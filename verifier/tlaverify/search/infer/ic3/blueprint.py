@@ -6,16 +6,19 @@ from typing import Final
 
 from tlaverify.encodings.finite.ground import Grounder, Limits, Precision
 from tlaverify.encodings.finite.symbolic import TooLarge
+from tlaverify.induction.finite.constrained import ModelConstraints
 from tlaverify.induction.finite.problem import TOO_LARGE, FixedSystem
 from tlaverify.induction.problem.types import INDICES
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol, Term, ref
 from tlaverify.models.evaluate.values import ORDER, Value
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.ic3.atoms import collect_atoms
 from tlaverify.search.infer.ic3.cases import split_actions
 from tlaverify.search.infer.ic3.layout import lay_out
-from tlaverify.search.infer.ic3.sizes import InstanceChooser, Sizes
+from tlaverify.search.infer.ic3.sizes import FixedModel, InstanceChooser, Sizes
 from tlaverify.search.infer.ic3.sorts import RangeSorts
 from tlaverify.search.infer.ic3.vocabulary import PredicateVocabulary
 
@@ -28,14 +31,18 @@ _STEPS: Final = 1_500_000
 class SizedInstance:
     """An instance with bounds on its numbers and sequences, and a grounder for it."""
 
-    def __init__(self, chooser: InstanceChooser, instance: Instance, sizes: Sizes) -> None:
+    def __init__(
+        self, chooser: InstanceChooser, instance: Instance, sizes: Sizes, constraints: ModelConstraints
+    ) -> None:
         self.instance: Final = instance
         self.sizes: Final = sizes
-        self.description: Final = chooser.describe(instance, sizes)
+        self.constraints: Final = constraints
+        top = chooser.find_top(instance, sizes, constraints.formula)
+        self.description: Final = chooser.describe(instance, sizes, top)
         self.fixed: Final = FixedSystem.for_guesses(instance, _MEMORY)
         self.grounder: Final[Grounder] = self.fixed.make_grounder(Precision.FINITE, Limits())
-        window = range(-1, chooser.find_top(instance, sizes) + 1)
-        self.key: Final = frozenset(instance.constants.items()), window, sizes.length
+        window = range(-1, top + 1)
+        self.key: Final = frozenset(instance.constants.items()), window, sizes.length, constraints
         self.grounder.set_integers(window)
         self.grounder.combine.window = window
         self.steps: Final = _STEPS
@@ -75,9 +82,20 @@ class Blueprint:
         self.layouts: Final = {s: lay_out(self.sorts, ref(s), type_) for s, type_ in typed.items()}
         self.cases: Final = split_actions(system)
 
-    def size(self, sizes: Sizes, model: Mapping[Symbol, Value] | None = None) -> SizedInstance:
-        """``model`` has values for the constants, which replace their sizes.  Raises NotExplored."""
-        return SizedInstance(self.chooser, self.chooser.choose(sizes, model), sizes)
+    def size(self, sizes: Sizes, model: FixedModel | None = None) -> SizedInstance:
+        """The model's values for the constants replace their sizes.  Raises NotExplored."""
+        model = model or FixedModel({})
+        constraints = replace(
+            model.constraints,
+            states=self._select_read(model.constraints.states),
+            steps=self._select_read(model.constraints.steps),
+        )
+        return SizedInstance(self.chooser, self.chooser.choose(sizes, model.constants), sizes, constraints)
+
+    def _select_read(self, formulas: Sequence[Term]) -> tuple[Term, ...]:
+        """The conjuncts about this system, which may lack some variables of the model."""
+        parts = (part for formula in formulas for part in all_conjuncts(formula, self.system.own))
+        return tuple(filter(self.system.has_variables_of, parts))
 
     @cached_property
     def vocabulary(self) -> PredicateVocabulary:

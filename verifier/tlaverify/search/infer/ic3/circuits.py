@@ -78,6 +78,19 @@ class InstanceCircuit:
             exploration.advance()
             yield
 
+    def count_samples(self) -> int:
+        return len(self._exploration.states)
+
+    @property
+    def has_all_states(self) -> bool:
+        """Whether no step leads out of the samples.  They may still lack some initial states."""
+        return self._exploration.is_closed
+
+    def admits(self, formula: Term) -> bool:
+        """Whether no state of the walks violates the state predicate."""
+        test = Layers(self.states.circuit, self.states.latches, [self.states.ground(formula).fails])
+        return not test.run(pack_states(self._exploration.states)).any()
+
     @cached_property
     def samples(self) -> SampledLatches:
         """These need ``explore``."""

@@ -3,6 +3,7 @@
 Frame i has the lemmas that hold in all states up to i steps from an initial one.  A bad state is blocked with
 the cheapest proposal that can be made to hold there.  Only if none can, an unsat core gives the lemma, which
 keeps the method complete.  The search ends when the lemmas that are inductive together suffice for the claim.
+If the samples are all reachable states, the proposals are first tried without frames.
 
 Sources: A. R. Bradley, "SAT-based model checking without unrolling", VMCAI 2011.
 Z. Hassan, A. R. Bradley and F. Somenzi, "Better generalization in IC3", FMCAD 2013.
@@ -27,6 +28,10 @@ _HELPERS: Final = 8
 """So many states that stand in the way of the proposals for one bad state may be blocked first."""
 _PROPOSALS: Final = 4
 """For one bad state."""
+_DROPPED: Final = 16
+"""So many conjectures may turn out to need a lemma that has no proposal."""
+_PATIENCE: Final = 3
+"""A conjecture has no core to fall back on."""
 _USEFUL: Final = 20
 """A user would not go on with more guesses."""
 _FOREVER: Final = 1_000_000
@@ -87,10 +92,13 @@ class Frames:
         """None for the initial states."""
         return [cube for cube, own in self.levels.items() if own >= level] if level else None
 
-    def search(self, seeds: Iterable[QuantifiedCube]) -> Generator[None, None, list[QuantifiedCube]]:
+    def search(
+        self, seeds: Iterable[QuantifiedCube], trusts_samples: bool
+    ) -> Generator[None, None, list[QuantifiedCube]]:
         """Yield after each lemma, and return an inductive set.  Raises Reachable, GaveUp or one of TOO_LARGE.
 
-        seeds  lemmas of other instances.
+        seeds           lemmas of other instances.
+        trusts_samples  whether no step leads out of the samples.
         """
         queries = self._queries
         if initial := queries.find_initial([-queries.good]):
@@ -101,6 +109,8 @@ class Frames:
             if self._is_plausible(cube) and self._is_blocked(cube, 1):
                 self._keep(cube, 1)
             yield
+        if trusts_samples and (found := (yield from self._conjecture())) is not None:
+            return found
         while True:
             yield from self._push_forever()
             if self._supports.find(None, self.inductive) is not None:
@@ -114,6 +124,42 @@ class Frames:
                     if self._supports.find(cube, frame) is not None:
                         self.levels[cube] += 1
                     yield
+
+    def _conjecture(self) -> Generator[None, None, list[QuantifiedCube] | None]:
+        """Exclude each counterexample to induction by a proposal, or else drop the lemma that it breaks.
+
+        If no reachable state is missing among the samples, each proposal is an invariant.  Frames would only
+        reject it for lack of other lemmas.  Returns an inductive set, or None to leave the rest to them.
+        """
+        dropped: list[QuantifiedCube] = []
+        todo: list[QuantifiedCube | None] = [None]
+        done = 0
+        while done < len(todo):
+            target = todo[done]
+            found = self._supports.examine(target, self.levels)
+            if not isinstance(found, EnteringStep):
+                todo += (cube for cube in self.levels if cube in found and cube not in todo)
+                done += 1
+            elif cube := self._propose_invariant(found, dropped):
+                self._keep(cube, 1)
+            elif target is None or len(dropped) == _DROPPED:
+                return None
+            else:
+                dropped.append(target)
+                del self.levels[target]
+                todo = [None]
+                done = 0
+            yield
+        return [cube for cube in self.levels if cube in todo]
+
+    def _propose_invariant(self, entry: EnteringStep, dropped: list[QuantifiedCube]) -> QuantifiedCube | None:
+        cube = self._proposer.propose(self._describe(entry), dropped, _PATIENCE)
+        if cube is None or cube in self.levels:
+            return None
+        return cube if self._is_plausible(cube) and self._is_blocked(cube, 1) else None
+
+    def _describe(self, entry: EnteringStep) -> Description:
+        return self._proposer.describe(entry.state, self._queries.find_causes(entry, ignores_bounds=True))
 
     def _push_forever(self) -> Iterator[None]:
         """Find the largest inductive subset of the last frame (Houdini)."""
@@ -205,8 +251,7 @@ class Frames:
             if level == 1 or self._helpers <= 0:
                 return False
             self._helpers -= 1
-            description = self._proposer.describe(entry.state, queries.find_causes(entry))
-            helper = yield from self._block_by_proposal(description, level - 1)
+            helper = yield from self._block_by_proposal(self._describe(entry), level - 1)
             if helper is None or self._samples.find_example(cube):
                 return False
             self._keep(helper, level - 1)

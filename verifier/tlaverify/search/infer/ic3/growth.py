@@ -5,16 +5,22 @@ from contextlib import suppress
 from typing import Final
 
 from tlaverify.induction.finite.problem import TOO_LARGE
+from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants import SIZES
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.infer.ic3.circuits import Circuits, InstanceCircuit
 from tlaverify.search.infer.ic3.clauses import GaveUp
-from tlaverify.search.infer.ic3.sizes import Sizes
+from tlaverify.search.infer.ic3.lengths import guess_lengths
+from tlaverify.search.infer.ic3.sizes import FixedModel, Sizes
 
 _MAX_EXTRA: Final = 6
 """The elements that a set may get beyond those asked for, if the assumptions name many distinct ones."""
+_FEW_SAMPLES: Final = 2_000
+_WIDE_NUMBERS: Final = 7
+_WIDE_LENGTH: Final = 4
+"""About twice the first bounds."""
 
 
 class Growth:
@@ -24,13 +30,27 @@ class Growth:
     current  the instance in which lemmas are sought.
     """
 
-    def __init__(self, circuits: Circuits, model: Mapping[Symbol, Value] | None) -> None:
+    def __init__(self, circuits: Circuits, model: FixedModel | None) -> None:
         self.circuits: Final = circuits
         self._chooser: Final = circuits.blueprint.chooser
         self._model: Final = model
         if (first := self._fit(self._chooser.least)) is None:
             raise GaveUp
         self.current = first
+
+    def find_wider(self) -> InstanceCircuit | None:
+        """The current instance with larger bounds, if they may be why it has few samples.
+
+        Among few states, most lemmas hold only because steps are cut.  For a model, the circuit must also
+        show how long its sequences get.  This needs ``explore``.
+        """
+        sizes = self.current.sized.sizes
+        is_poor = self.current.count_samples() < _FEW_SAMPLES
+        if is_poor and self._chooser.has_numbers:
+            sizes = replace(sizes, numbers=_WIDE_NUMBERS)
+        if (is_poor or self._model is not None) and None in guess_lengths(self.current):
+            sizes = replace(sizes, length=_WIDE_LENGTH)
+        return next(self._open_all([sizes]), None)
 
     def list_small(self) -> Iterator[InstanceCircuit]:
         """One more element for each set that has only two.  These circuits cost less than a failed proof."""

@@ -6,8 +6,9 @@ from enum import Enum, auto
 from msgspec import Struct
 
 from tlaverify.encodings.finite.symbolic import TooLarge
+from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.term import Term, builtin, conjunction, is_builtin, is_builtin_of
-from tlaverify.search.infer.ic3.sorts import RangeSorts, list_fields
+from tlaverify.search.infer.ic3.sorts import NAT, RangeSorts, list_fields
 
 
 class PartForm(Enum):
@@ -77,7 +78,8 @@ def lay_out(sorts: RangeSorts, path: Term, type_: Term, exists: tuple[Term, ...]
         )
     if is_builtin(head, "SUBSET"):
         return PartLayout(PartForm.SET, path, exists, head.args[0], tuple(sorts.list_patterns(head.args[0])))
-    if not (patterns := sorts.list_patterns(type_)):
+    # A positive number has the type of an index, but may well exceed our bound on lengths.
+    if not (patterns := sorts.list_patterns(NAT if type_ == INDICES else type_)):
         raise TooLarge
     return PartLayout(PartForm.SCALAR, path, exists, type_, tuple(patterns))
 

@@ -20,6 +20,7 @@ class CircuitMachine:
     takes_first  that it represents its orbit.
     prime      gives a literal's value in the next state.
     escapes    that the selected action escapes.  The next state then means nothing.
+    goes_on    that it does not, and that the model's action constraints allow it.
     """
 
     def __init__(self, states: LatchSpace, actions: Sequence[GroundCase]) -> None:
@@ -35,6 +36,8 @@ class CircuitMachine:
         self.escapes: Final = circuit.or_(
             circuit.and_((selector, circuit.or_(action.escapes.values()))) for selector, action in selected
         )
+        allowed = (circuit.or_((-selector, action.goes_on)) for selector, action in selected)
+        self.goes_on: Final = circuit.and_([-self.escapes, *allowed])
         self.takes_first: Final = circuit.and_(
             -selector for selector, action in selected if not action.is_first
         )

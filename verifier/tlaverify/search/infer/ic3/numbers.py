@@ -11,9 +11,12 @@ from typing import Final
 from tlaverify.induction.problem.formulas import list_constants
 from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.binders import free_variables
+from tlaverify.kernel.mentions import reached_subterms
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.shapes import is_declared
-from tlaverify.kernel.term import Apply, Num, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Num, Symbol, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.models.systems.numerals import numerals_in
+from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.ic3.layout import PartForm, PartLayout
 from tlaverify.search.infer.ic3.sorts import RangeSorts
@@ -27,6 +30,8 @@ from tlaverify.search.infer.ic3.vocabulary import (
 )
 
 _PIN_COST: Final = 300
+_COMPUTED_COST: Final = 2 * PART_COST
+"""Among few small numbers, ``x <= y + 1`` often holds by accident."""
 _PINNED: Final = (builtin("-.", Num(1)), *map(Num, range(17)))
 """No circuit has larger numbers, apart from those that a constant or a numeral names."""
 
@@ -90,20 +95,29 @@ class NumberKinds:
 
 
 def add_number_atoms(
-    vocabulary: PredicateVocabulary, parts: Sequence[PartLayout], text: TextAtoms, numerals: Sequence[Num]
+    vocabulary: PredicateVocabulary,
+    parts: Sequence[PartLayout],
+    text: TextAtoms,
+    system: TransitionSystem,
+    goals: Sequence[Term],
 ) -> None:
     sorts = vocabulary.sorts
+    numerals = numerals_in(system, [system.init, system.next, *goals])
+    queues = _find_queues(system, goals)
     kinds = NumberKinds(sorts, text)
     numeric = list(filter(sorts.is_number, sorts.used))
-    computed = [term for term in text.numbers if term.free <= sorts.of.keys() and not sorts.list_types(term)]
+    known = (sorts.generalise_heads(term) for term in text.numbers if term.free <= sorts.of.keys())
+    computed = [term for term in known if not sorts.list_types(term)]
     limits = [term for term in computed if sorts.is_fixed(term) and not isinstance(term, Num)]
+    sequences = (part.path for part in parts if part.form is PartForm.SEQUENCE)
+    lengths = [builtin("Len", one) for one in sequences if queues.isdisjoint(system.find_variables(one))]
     for sort in numeric:
         one = sorts.make_variable(sort)
         for other in (*map(sorts.make_variable, numeric), *limits):
             if kinds.are_comparable(one, other):
                 vocabulary.add_atom(builtin("<=", one, other), SIDE_COST)
                 vocabulary.add_atom(builtin("=", one, other), SIDE_COST)
-        for numeral in numerals:
+        for numeral in numerals if lengths or sort != INDICES or not queues else ():
             vocabulary.add_atom(builtin("=", one, numeral), SIDE_COST + PART_COST)
         for pin in _PINNED:
             vocabulary.add_atom(builtin("=", one, pin), _PIN_COST, PredicateRole.PIN)
@@ -112,7 +126,7 @@ def add_number_atoms(
     stored = [
         part.path for part in scalars if any(map(sorts.is_number, sorts.list_variable_sorts(part.patterns)))
     ]
-    stored += (builtin("Len", part.path) for part in parts if part.form is PartForm.SEQUENCE)
+    stored += lengths
     # A stored number is compared with a variable only if such variables select a message or an entry.
     keys = (pattern for part in parts if part.path not in stored for pattern in part.patterns)
     selecting = {sorts.of[variable] for key in keys for variable in free_variables(key)}
@@ -123,7 +137,18 @@ def add_number_atoms(
         for other in (*(other for other in others if kinds.are_comparable(term, other)), *numerals):
             offsets = sum(_is_computed(side) for side in (term, other))
             for pair in permutations((term, other)) if term != other else ():
-                vocabulary.add_atom(builtin("<=", *pair), COMPARISON_COST + PART_COST * offsets)
+                vocabulary.add_atom(builtin("<=", *pair), COMPARISON_COST + _COMPUTED_COST * offsets)
+
+
+def _find_queues(system: TransitionSystem, goals: Sequence[Term]) -> set[Symbol]:
+    """The variables whose sequences lose their heads, and whose lengths nothing reads.
+
+    Each step shifts their entries, so a lemma about one length or position needs another about the next.
+    """
+    terms = reached_subterms([system.next, *goals], system.own)
+    calls = [term for term in terms if is_builtin_of(term, ("Tail", "Len"))]
+    shifted = system.find_variables(*(call for call in calls if is_builtin(call, "Tail")))
+    return shifted - system.find_variables(*(call for call in calls if is_builtin(call, "Len")))
 
 
 def _is_computed(term: Term) -> bool:

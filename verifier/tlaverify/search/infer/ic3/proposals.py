@@ -110,18 +110,34 @@ class Proposer:
         )
 
     def propose(
-        self, description: Description, rejected: Container[QuantifiedCube] = ()
+        self, description: Description, rejected: Container[QuantifiedCube] = (), patience: int = 1
     ) -> QuantifiedCube | None:
-        """The cheapest cube that is found to have no example."""
+        """The cheapest cube that is found to have no example.  ``patience`` multiplies the search for one."""
         found: dict[QuantifiedCube, int] = {}
-        for _ in range(_MAX_RESTARTS):
-            if self._search(description, rejected, found):
+        for count in range(1, patience * _MAX_RESTARTS + 1):
+            if self._search(description, rejected, found) or (found and count >= _MAX_RESTARTS):
                 break
         best = min(found, key=found.__getitem__, default=None)
         if best is None:
             return None
         general = self._split_variables(best)
-        return best if general in rejected else general
+        return next(cube for cube in (self._widen_labels(general), general, best) if cube not in rejected)
+
+    def _widen_labels(self, cube: QuantifiedCube) -> QuantifiedCube:
+        """Let each label grow to a region, as far as the samples allow.  Several labels take turns."""
+        wider = self._literals.vocabulary.wider
+        literals = list(cube.literals)
+        todo = [place for place, literal in enumerate(literals) if literal.predicate in wider]
+        for place in todo:  # grows during the iteration
+            for predicate in wider.get(literals[place].predicate, ()):
+                changed = [*literals]
+                changed[place] = literals[place]._replace(predicate=predicate)
+                with suppress(TooLarge):
+                    if self._samples.find_example(QuantifiedCube(cube.sorts, tuple(changed))) is None:
+                        literals = changed
+                        todo.append(place)
+                        break
+        return make_cube(cube.sorts, literals) if todo else cube
 
     def _search(
         self, description: Description, rejected: Container[QuantifiedCube], found: dict[QuantifiedCube, int]

@@ -149,12 +149,12 @@ class Queries:
             is_found = solver.solve([*assumed, *self._list_premises(premises)])
             return self._read_entry([breaks]) if is_found else self._read_premises()
         switch, cases = self._entries.get(cube) or self._offer_entries(cube)
-        assumed = map(solver.translate, (machine.step, -machine.escapes))
+        assumed = map(solver.translate, (machine.step, machine.goes_on))
         found: EnteringStep | set[Premise]
         if solver.solve([*assumed, switch, *self._list_premises(premises)]):
             instance = next(own for one, own in cases.items() if solver.is_true(one))
             nodes = map(self.literals.get_node, instance)
-            found = self._read_entry([-machine.escapes, *map(machine.prime, nodes)])
+            found = self._read_entry([machine.goes_on, *map(machine.prime, nodes)])
         else:
             found = self._read_premises()
         if cube in self._switches:
@@ -190,7 +190,7 @@ class Queries:
         """A step into the states in which these latches have their values."""
         machine = self.machine
         solver = self._solver
-        target = [-machine.escapes, *map(machine.prime, latches)]
+        target = [machine.goes_on, *map(machine.prime, latches)]
         switch = solver.make_switch()
         solver.add_clauses([[-switch, *(-solver.translate(lit) for lit in latches)]])
         assumed = [*map(solver.translate, (machine.step, *target)), switch, *self._list_premises(premises)]
@@ -208,7 +208,7 @@ class Queries:
         switch = solver.make_switch()
         solver.add_clauses([[-switch, *(-variable for variable in before)]])
         assumed = [
-            *map(solver.translate, (machine.step, -machine.escapes)),
+            *map(solver.translate, (machine.step, machine.goes_on)),
             switch,
             *self._list_premises(premises),
         ]
@@ -229,8 +229,11 @@ class Queries:
         inputs = frozenset(lit for lit in solver.read(self.machine.actions[action].inputs) if lit > 0)
         return EnteringStep(solver.read(self.machine.states.latches), CircuitStep(action, inputs), target)
 
-    def find_causes(self, entry: EnteringStep) -> list[Lit]:
+    def find_causes(self, entry: EnteringStep, ignores_bounds: bool = False) -> list[Lit]:
         """The latches whose values suffice for the bad step, with those of all unknown constants.
+
+        ignores_bounds  whether to leave out those that only keep the step from being cut.  Otherwise each
+                        counter that the step raises is a cause.
 
         Source: H. Chockler et al., "Incremental formal verification of hardware", FMCAD 2011.
         """
@@ -245,7 +248,8 @@ class Queries:
             one if one in entry.step.inputs else -one for one in machine.actions[entry.step.action].inputs
         )
         variables = list(map(solver.translate, latches))
-        assumed = [switch, self._selectors[entry.step.action], *map(solver.translate, inputs), *variables]
+        given = [machine.actions[entry.step.action].uncut, *inputs] if ignores_bounds else inputs
+        assumed = [switch, self._selectors[entry.step.action], *map(solver.translate, given), *variables]
         core = set(variables) if solver.solve(assumed) else solver.read_core()
         solver.add_clauses([[-switch]])
         return [lit for lit, own in zip(latches, variables, strict=True) if own in core or abs(lit) in frozen]

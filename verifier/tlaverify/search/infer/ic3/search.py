@@ -30,8 +30,10 @@ from tlaverify.search.infer.ic3.circuits import Circuits, InstanceCircuit
 from tlaverify.search.infer.ic3.clauses import GaveUp
 from tlaverify.search.infer.ic3.frames import Frames, Reachable
 from tlaverify.search.infer.ic3.growth import Growth
+from tlaverify.search.infer.ic3.lengths import guess_lengths
 from tlaverify.search.infer.ic3.queries import CircuitClaim, EnteringStep, Premise, Queries
 from tlaverify.search.infer.ic3.replay import find_untyped, replay_path, shorten_path
+from tlaverify.search.infer.ic3.sizes import FixedModel
 from tlaverify.search.infer.ic3.statement import LemmaWriter
 from tlaverify.search.infer.ic3.support import Graph, Supports
 from tlaverify.search.infer.ic3.vocabulary import QuantifiedCube
@@ -52,6 +54,7 @@ class GuessedLemmas(Struct, frozen=True):
     families   for each family of sets such as quorums, conjectures about it by their preferred names.
     reasons    for a lemma and what needs it, the action that would otherwise break that.
     is_stable  whether the guess has held in all larger instances that were tried.  It is worth more effort.
+    lengths    bounds on sequences that are part of the guess.  Only a search for a model has them.
     """
 
     typing: Typing
@@ -59,6 +62,7 @@ class GuessedLemmas(Struct, frozen=True):
     families: Mapping[Term, Mapping[str, Term]]
     reasons: Mapping[tuple[Term, Term | None], str]
     is_stable: bool = False
+    lengths: Sequence[Term] = ()
 
     @property
     def formulas(self) -> list[Term]:
@@ -81,7 +85,7 @@ class Ic3Search:
 
     shared  the circuits of all goals of the problem's system.
     taken   names that the variables of a lemma must not have.
-    model   if given, only these values of the constants matter.
+    model   if given, only its constants, and the steps within its constraints, matter.
     """
 
     def __init__(
@@ -90,7 +94,7 @@ class Ic3Search:
         shared: SharedCircuits,
         taken: Container[str],
         seed: int,
-        model: Mapping[Symbol, Value] | None = None,
+        model: FixedModel | None = None,
     ) -> None:
         self._problem: Final = problem
         self._shared: Final = shared
@@ -98,6 +102,7 @@ class Ic3Search:
         self._seed: Final = seed
         self._model: Final = model
         self._proved: Sequence[Term] = ()
+        self._lengths: Sequence[Term] = ()
         self._refuting: Mapping[Symbol, Value] | None = None
         self._circuit: InstanceCircuit | None = None
         self._frames: Frames | None = None
@@ -201,6 +206,14 @@ class Ic3Search:
         self._writer = LemmaWriter(self._problem.system, growth.circuits.blueprint.vocabulary, self._taken)
         seeds = growth.circuits.seeds.get(self._problem.searched, [])
         pinned = 0
+        self._lengths = ()
+        if self._model is not None or (yield from self._needs_lemmas(growth.current, typing)):
+            yield from self._widen(growth, typing)
+        if self._model is not None:
+            lengths = list(guess_lengths(growth.current))
+            if None in lengths and not self._model.constraints.states:  # no check could be exact
+                return
+            self._lengths = tuple(filter(None, lengths))
         for _ in range(_MAX_INSTANCES):
             queries, seeds, graph = yield from self._solve(growth.current, typing, seeds)
             growth.circuits.seeds[self._problem.searched] = seeds
@@ -229,13 +242,38 @@ class Ic3Search:
                 return
             growth.current = larger
 
+    def _enter(self, circuit: InstanceCircuit, typing: Typing) -> _Steps[Queries]:
+        self._circuit = circuit
+        self._frames = None
+        yield from circuit.ground_actions()
+        queries = self._open_queries(circuit, typing)
+        yield None
+        return queries
+
+    def _needs_lemmas(self, circuit: InstanceCircuit, typing: Typing) -> _Steps[bool]:
+        queries = yield from self._enter(circuit, typing)
+        return not _is_inductive(Supports(queries))
+
+    def _explore(self, circuit: InstanceCircuit, typing: Typing) -> _Steps[None]:
+        queries = yield from self._enter(circuit, typing)
+        if path := (yield from circuit.explore(queries.good)):
+            raise Reachable(path)
+
+    def _widen(self, growth: Growth, typing: Typing) -> _Steps[None]:
+        yield from self._explore(growth.current, typing)
+        with suppress(*_FAILURES):
+            if wider := growth.find_wider():
+                yield from self._explore(wider, typing)
+                if self._model is not None or wider.count_samples() > growth.current.count_samples():
+                    growth.current = wider
+
     def _open_queries(self, circuit: InstanceCircuit, typing: Typing) -> Queries:
         problem = self._problem
         proved = list(filter(circuit.states.blueprint.system.has_variables_of, self._proved))
         return Queries(
             circuit.machine,
             circuit.literals,
-            CircuitClaim(problem.searched, problem.steps, typing.facts, proved),
+            CircuitClaim(problem.searched, problem.steps, (*typing.facts, *self._lengths), proved),
         )
 
     def _solve(
@@ -249,14 +287,10 @@ class Ic3Search:
 
         larger  an instance whose samples the lemmas must admit, too.
         """
-        self._circuit = circuit
-        self._frames = None
-        yield from circuit.ground_actions()
-        queries = self._open_queries(circuit, typing)
+        queries = yield from self._enter(circuit, typing)
         supports = Supports(queries)
-        yield None
         found = []
-        if queries.find_initial([-queries.good]) or supports.find(None, []) is None:
+        if not _is_inductive(supports):
             if path := (yield from circuit.explore(queries.good)):
                 raise Reachable(path)
             if larger is not None:
@@ -264,7 +298,7 @@ class Ic3Search:
             self._frames = Frames(
                 supports, circuit.samples, circuit.proposer, larger.samples if larger else None
             )
-            found = yield from self._frames.search(seeds)
+            found = yield from self._frames.search(seeds, circuit.has_all_states)
         if (graph := (yield from supports.minimise(found))) is None:
             raise GaveUp
         return queries, found, graph
@@ -308,7 +342,13 @@ class Ic3Search:
             instances = [queries.machine.states.sized.instance]
             families = guess_facts_for_lemmas(instances, [*formulas.values()])
             families |= guess_family_operator_facts(instances, typing.types)
-        return GuessedLemmas(typing, premises, families, _find_reasons(graph, formulas, queries))
+        reasons = _find_reasons(graph, formulas, queries)
+        return GuessedLemmas(typing, premises, families, reasons, lengths=self._lengths)
+
+
+def _is_inductive(supports: Supports) -> bool:
+    """Whether the claim needs no new lemma."""
+    return not supports.queries.find_initial([-supports.queries.good]) and supports.find(None, []) is not None
 
 
 def _find_reasons(

@@ -9,6 +9,7 @@ from typing import Final
 from msgspec import Struct
 
 from tlaverify.induction.evidence.instances import is_flat
+from tlaverify.induction.finite.constrained import ModelConstraints
 from tlaverify.induction.problem.formulas import list_constants, unfold_conjuncts, uses_operator
 from tlaverify.induction.problem.types import read_stated_type
 from tlaverify.kernel.hypotheses import module_assumption
@@ -43,6 +44,13 @@ class Sizes(Struct, frozen=True):
         return replace(self, constants=tuple((c, sizes.get(c, size)) for c, size in self.constants))
 
 
+class FixedModel(Struct, frozen=True):
+    """The only values of the constants that matter, and the constraints beyond which no step does."""
+
+    constants: Mapping[Symbol, Value]
+    constraints: ModelConstraints = ModelConstraints()
+
+
 class InstanceChooser:
     """Makes the instances of a system with these types.  Raises NotExplored if the assumptions allow none.
 
@@ -62,7 +70,7 @@ class InstanceChooser:
         whole = conjunction([system.init, system.next, *goals, *types.values(), *self.unknown.values()])
         self._used: Final = set(list_constants(whole, system.definitions)) - self.unknown.keys()
         self._numerals: Final = [numeral.value for numeral in numerals_in(system, [whole])]
-        self._has_numbers: Final = uses_operator(whole, system.own, ("Nat", "Int"))
+        self.has_numbers: Final = uses_operator(whole, system.own, ("Nat", "Int"))
         self._has_sequences: Final = uses_operator(conjunction([*types.values()]), system.own, ("Seq",))
         first = self.choose(Sizes((), 0, 0))
         self.least: Final = Sizes(tuple(self.measure(first.constants).items()), SIZES[-1], SIZES[0])
@@ -88,26 +96,26 @@ class InstanceChooser:
                 sizes[constant] = len(value)
         return sizes
 
-    def find_top(self, instance: Instance, sizes: Sizes) -> int:
+    def find_top(self, instance: Instance, sizes: Sizes, constraint: Term) -> int:
         """The largest number in a state.  It can exceed each small number that the instance names."""
-        named = [
-            value for c, value in instance.constants.items() if c in self._used and isinstance(value, int)
-        ]
+        used = self._used.union(list_constants(constraint, self._system.definitions))
+        named = [value for c, value in instance.constants.items() if c in used and isinstance(value, int)]
+        named += (numeral.value for numeral in numerals_in(self._system, [constraint]))
         small = [number + 1 for number in (*named, *self._numerals) if number <= _LARGEST_NUMERAL]
         return max([self.least.numbers, *small]) + sizes.numbers - self.least.numbers
 
     def list_wider(self, sizes: Sizes) -> Iterator[Sizes]:
         """The same constants with one more number, and with longer sequences."""
-        if self._has_numbers:
+        if self.has_numbers:
             yield replace(sizes, numbers=sizes.numbers + 1)
         if self._has_sequences:
             yield replace(sizes, length=sizes.length + 1)
 
-    def describe(self, instance: Instance, sizes: Sizes) -> str:
+    def describe(self, instance: Instance, sizes: Sizes, top: int) -> str:
         """``Node = 3, numbers to 4``, for the progress line."""
         parts = [f"{constant.name} = {size}" for constant, size in self.measure(instance.constants).items()]
-        if self._has_numbers:
-            parts.append(f"numbers to {self.find_top(instance, sizes)}")
+        if self.has_numbers:
+            parts.append(f"numbers to {top}")
         if self._has_sequences:
             parts.append(f"lengths to {sizes.length}")
         return ", ".join(parts) or "the only size"

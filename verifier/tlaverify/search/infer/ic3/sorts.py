@@ -14,7 +14,7 @@ from tlaverify.induction.problem.formulas import uses_operator
 from tlaverify.induction.problem.types import INDICES
 from tlaverify.kernel.binders import free_variables, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import canonical, substitute
+from tlaverify.kernel.rewrite import canonical, map_children, substitute
 from tlaverify.kernel.sequent import Definitions
 from tlaverify.kernel.shapes import is_filter, is_image
 from tlaverify.kernel.term import (
@@ -83,9 +83,29 @@ class RangeSorts:
         members = self.list_members(sort)
         return bool(members) and all(isinstance(member, int) for member in members)
 
+    def is_infinite(self, sort: Term) -> bool:
+        return uses_operator(sort, self.definitions, ("Nat", "Int"))
+
     def rename(self, term: Term) -> Term:
         """The term with new variables, so that an atom can relate it to itself."""
         return substitute(term, {v: self.make_variable(self.of[v]) for v in free_variables(term)})
+
+    def generalise_heads(self, term: Term) -> Term:
+        """``q[i]`` for ``Head(q)``.  A lemma about the head of a queue needs one about all its entries."""
+        indices: dict[Term, Term] = {}
+
+        def visit(part: Term) -> Term:
+            if not isinstance(part, Apply):
+                return part
+            part = map_children(part, visit)
+            if is_builtin(part, "Head") and any(map(self._is_sequence, self.list_types(part.args[0]))):
+                return builtin("APPLY", *part.args, indices.setdefault(part, self.make_variable(INDICES)))
+            return part
+
+        return visit(term)
+
+    def _is_sequence(self, type_: Term) -> bool:
+        return is_builtin(self.strip_filters(type_), "Seq")
 
     def list_variable_sorts(self, patterns: Iterable[Term]) -> list[Term]:
         """The sorts of the patterns that are just a variable."""

@@ -31,6 +31,7 @@ from tlaverify.kernel.term import (
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.ic3.labels import LabelSets
+from tlaverify.search.infer.ic3.ranges import RangedLemma, narrow_ranges
 from tlaverify.search.infer.ic3.vocabulary import (
     CubeLiteral,
     PredicateRole,
@@ -51,6 +52,7 @@ class LemmaWriter:
         self, system: TransitionSystem, vocabulary: PredicateVocabulary, taken: Container[str]
     ) -> None:
         self._system: Final = system
+        self._sorts: Final = vocabulary.sorts
         self._labels: Final = LabelSets(vocabulary.predicates)
         self._predicates: Final = self._labels.predicates
         self._taken: Final = taken
@@ -86,9 +88,8 @@ class LemmaWriter:
         found: dict[int, CubeLiteral] = {}
         for literal in cube.literals if len(cube.literals) > 1 else ():
             predicate = self._predicates[literal.predicate]
-            is_plain = predicate.role is PredicateRole.LATCH and len({*literal.variables}) == len(
-                literal.variables
-            )
+            is_plain = predicate.role in (PredicateRole.LATCH, PredicateRole.REGION)
+            is_plain = is_plain and len({*literal.variables}) == len(literal.variables)
             if (
                 is_plain
                 and predicate.term
@@ -110,8 +111,9 @@ class LemmaWriter:
             head = self._list_premises(cube)[premise]
             rest = [literal for literal in cube.literals if literal != head]
             parts.append(self._state(cube, rest, dict(zip(head.variables, symbols, strict=True)), set(used)))
-        body = builtin("=>", predicate.apply(list(map(ref, symbols))), conjunction(parts))
-        return forall(map(Bound, symbols, predicate.sorts), body)
+        given = list(conjuncts(predicate.apply(list(map(ref, symbols)))))
+        lemma = narrow_ranges(self._sorts, RangedLemma([*map(Bound, symbols, predicate.sorts)], given, parts))
+        return forall(lemma.bounds, build_implication(lemma.given, conjunction(lemma.shown)))
 
     def _state(
         self,
@@ -140,15 +142,18 @@ class LemmaWriter:
                 given += (part for part in conjuncts(formula) if part not in given)
         shown = [conjunction([part for part in conjuncts(one) if part not in given]) for one in shown]
         _merge_orders(given, shown)
+        lemma = narrow_ranges(self._sorts, RangedLemma([*map(Bound, own, sorts)], given, shown))
+        given = list(lemma.given)
+        shown = list(lemma.shown)
         if any(map(self._reads_state, shown)):  # conditions on constants are premises then
             given += (negate(one) for one in shown if not self._reads_state(one))
             shown = list(filter(self._reads_state, shown))
         if not shown and given:
-            last = max(reversed(given), key=self._reads_state)
+            last = max(reversed(given), key=lambda one: (self._reads_state(one), not _is_region(one)))
             given.remove(last)
             shown.append(negate(last))
         body = self._rename_inner(build_implication(given, disjunction(shown)), used)
-        return forall(map(Bound, own, sorts), body)
+        return forall(lemma.bounds, body)
 
     def _rank_literal(self, literal: CubeLiteral) -> tuple[bool, bool, CubeLiteral]:
         """Premises about the state come first, so that their variables are numbered first."""
@@ -168,7 +173,9 @@ class LemmaWriter:
             test = next(tests, None)
             bounds.append(Bound(symbol, test.args[1] if isinstance(test, Apply) else sort))
             parts = [part for part in parts if part is not test]
-        return negation(exists(bounds, conjunction([one for part in parts for one in conjuncts(part)])))
+        given = [one for part in parts for one in conjuncts(part)]
+        found = narrow_ranges(self._sorts, RangedLemma(bounds, given))
+        return negation(exists(found.bounds, conjunction(found.given)))
 
     def _choose_stem(self, sort: Term) -> str:
         head = unfold_head(sort, self._system.own)
@@ -207,6 +214,11 @@ class LemmaWriter:
             bounds.append(Bound(fresh_like(bound.symbol, self._take_name(stem, inner, False)), domain))
         body = instantiate(term, [ref(bound.symbol) for bound in bounds])
         return bind(term.binder, bounds, self._rename_inner(body, inner))
+
+
+def _is_region(formula: Term) -> bool:
+    """It reads better as a premise."""
+    return is_builtin(formula, "\\in") and is_builtin(formula.args[1], "{}")
 
 
 def _merge_orders(given: list[Term], shown: list[Term]) -> None:

@@ -21,6 +21,7 @@ class LatchSpace:
     columns  the places of the latches of each unknown constant and variable.
     frozen  the latches of the unknown constants, which no step changes.
     facts   the assumptions, and what makes the latches a state.
+    within  that the state satisfies the model's constraints, and so has successors.
     typed   for each variable, that it is in its type.
     """
 
@@ -40,6 +41,9 @@ class LatchSpace:
         assumed = [-self.ground(formula).fails for formula in blueprint.system.assumed]
         self.facts: Final = [*self.maker.facts, *assumed]
         self.init: Final = self.ground(blueprint.system.init).holds
+        self.within: Final = self.circuit.and_(
+            filter(None, map(self.ground_optional, sized.constraints.states))
+        )
         self.typed: Final = {v: -self.ground(self.state_type(v)).fails for v in blueprint.types}
 
     def _make_part(self, symbol: Symbol) -> LatchedPart:

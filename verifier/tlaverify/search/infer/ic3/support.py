@@ -19,11 +19,18 @@ class Supports:
 
     def find(self, target: QuantifiedCube | None, lemmas: Collection[QuantifiedCube]) -> set[Premise] | None:
         """Premises with which each step preserves the target; None if these lemmas do not suffice."""
+        found = self.examine(target, lemmas)
+        return None if isinstance(found, EnteringStep) else found
+
+    def examine(
+        self, target: QuantifiedCube | None, lemmas: Collection[QuantifiedCube]
+    ) -> EnteringStep | set[Premise]:
+        """Like ``find``, but with a step that breaks the target instead of None."""
         known = self._cores.get(target)
         if known is None or not all(one in lemmas for one in known if isinstance(one, QuantifiedCube)):
             found = self.queries.find_entry(target, lemmas)
             if isinstance(found, EnteringStep):
-                return None
+                return found
             known = self._cores[target] = found
         return known
 

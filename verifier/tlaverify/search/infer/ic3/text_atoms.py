@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.kernel.binders import exists, free_variables, open_bind
 from tlaverify.kernel.mentions import mentions_next
-from tlaverify.kernel.rewrite import map_children, substitute
+from tlaverify.kernel.rewrite import map_children, substitute, subterms
 from tlaverify.kernel.shapes import is_filter, is_function, is_quantified, is_universal, is_variable
 from tlaverify.kernel.term import (
     Apply,
@@ -182,7 +182,8 @@ class TextAtoms:
         elif self._is_computed(value):
             self.numbers[value] = None
         self.related[path, value] = None
-        if self._is_computed(value) or self._sorts.list_types(value):
+        is_update = path in subterms(value)  # such as a counter's increment
+        if not is_update and (self._is_computed(value) or self._sorts.list_types(value)):
             self.formulas[builtin("=", path, value)] = None
 
     def _fold(self, term: Term) -> Term:

@@ -33,6 +33,8 @@ class PredicateRole(Enum):
     LATCH = auto()
     """These describe a state completely."""
     STATE = auto()
+    REGION = auto()
+    """Several labels in a row.  A cube gets it only in place of one of them."""
     SIDE = auto()
     """It has one value in each instance."""
     DISTINCT = auto()
@@ -73,7 +75,7 @@ class Predicate(Struct, frozen=True):
 
     @property
     def is_side(self) -> bool:
-        return self.role not in (PredicateRole.LATCH, PredicateRole.STATE)
+        return self.role not in (PredicateRole.LATCH, PredicateRole.STATE, PredicateRole.REGION)
 
     def apply(self, arguments: Sequence[Term]) -> Term:
         assert self.term is not None
@@ -81,11 +83,15 @@ class Predicate(Struct, frozen=True):
 
 
 class PredicateVocabulary:
-    """Equal predicates are listed once, with the cost of the first."""
+    """Equal predicates are listed once, with the cost of the first.
+
+    wider  for a test of labels, those with one more label.
+    """
 
     def __init__(self, sorts: RangeSorts) -> None:
         self.sorts: Final = sorts
         self.predicates: Final[list[Predicate]] = []
+        self.wider: Final[dict[int, Sequence[int]]] = {}
         self._numbers: Final[dict[object, int]] = {}
         self._distinct: Final[dict[Term, int]] = {}
 

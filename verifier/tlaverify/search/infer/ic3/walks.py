@@ -1,6 +1,7 @@
 """Random walks on the circuit, a thousand at once.  They need no list of states or constants.
 
-Each round goes on from states in which a rare pair of latches is true, so that the walks get deep.
+Each round goes on from states in which a rare pair of latches is true, so that the walks get deep.  A small
+space is then completed breadth first.
 Source: N. Lipovetzky and H. Geffner, "Width and serialization of classical planning problems", ECAI 2012.
 """
 
@@ -38,6 +39,8 @@ _ACTIONS_PER_ROUND: Final = 1_200
 _SNAPSHOTS: Final = (0, 1, 2, 4, 8, 12, 18, 24)
 """When the states are recorded, in parts of a round.  Where sets only grow, the early ones differ most."""
 _KEPT_PER_ROUND: Final = 2_048
+_MAX_LISTED: Final = 16_384
+"""With more states, the walks go on."""
 _INITIAL_STATES: Final = 64
 _FEATURES: Final = 384
 """The pairs of so many latches are counted.  Symmetric latches stand in for the others."""
@@ -114,6 +117,27 @@ class Walker:
         """The walks in which the action is enabled, and those in which it escapes."""
         return self._programs[number].guards.run(values)
 
+    def list_successors(self, states: Bits) -> Iterator[tuple[Move, int, Bits]]:
+        """For each action: the states that it changes, those in which it escapes, and the changed states.
+
+        No action may have inputs.
+        """
+        packed = pack_states(states)
+        start = self.begin(packed)
+        real = (1 << len(states)) - 1
+        for number, programs in enumerate(self._programs):
+            enabled, escapes = self.test(number, start)
+            charge(Operation.SIMULATED_GATE, programs.guards.size + 8)
+            if not (enabled or escapes):
+                continue
+            values = dict(start)
+            taken = self.apply(number, values, enabled & real)
+            vectors = [taken, *(values[latch] for latch in self.machine.states.latches)]
+            rows = unpack_states(to_words(vectors, WORD * packed.shape[1]))
+            charge(Operation.SIMULATED_GATE, 2 * programs.changes.size + 2 * len(vectors))
+            charge_words(rows.size // 2)
+            yield Move(number, taken, ()), escapes & real, rows[rows[:, 0] > 0, 1:]
+
     def walk(self, values: dict[int, int], moves: list[Move]) -> Iterator[Words]:
         """Yield the states at intervals.  The moves so far are in the list."""
         actions = self.machine.actions
@@ -166,18 +190,58 @@ class WalkedStates:
         self._rounds: Final[list[tuple[list[int], list[Move]]]] = []
         """The state from which each walk has begun, and the moves."""
         initial = self._recombine(self._draw_initial())
-        self._keep(initial, [(-1, 0, 0)] * len(initial))
+        self._keep(initial, [(-1, 0, 0)] * len(initial), _KEPT_PER_ROUND)
         self._initial: Final = range(len(self.states))
         self._rarity: Final = _Rarity(self._space.latches, self._space.maker.groups, chance)
         self._rarity.count(self.states)
         self._idle = 0
+        self._walked = 0
+        self._expanded = 0
+        """The successors of so many states are known."""
+        self._can_list: Final = not any(action.inputs for action in walker.machine.actions)
+        self._is_listing = False
+
+    @property
+    def is_closed(self) -> bool:
+        """Whether each successor of a state is among the states."""
+        return self._expanded == len(self.states)
 
     @property
     def is_finished(self) -> bool:
-        return len(self._rounds) >= _ROUNDS or self._idle >= _IDLE_ROUNDS or self.escape is not None
+        is_spent = self._walked >= _ROUNDS or self._idle >= _IDLE_ROUNDS
+        return (is_spent and not self._is_listing) or self.is_closed or self.escape is not None
 
     def advance(self) -> None:
-        """Add a round."""
+        """Add a round of walks.  Once these find little, list the remaining states breadth first."""
+        count = len(self.states)
+        if self._is_listing:
+            self._expand()
+        else:
+            self._walk()
+            self._is_listing = self._can_list and len(self.states) - count < _WALKS // 2
+        self._rarity.count(self.states[count:])
+        if len(self.states) > _MAX_LISTED:
+            self._is_listing = False
+
+    def _expand(self) -> None:
+        """Add the successors of all states that have not had their turn."""
+        starts = list(range(self._expanded, len(self.states)))
+        self._expanded = len(self.states)
+        found = [self.states[:0]]
+        origins: list[tuple[int, int, int]] = []
+        for move, escapes, successors in self._walker.list_successors(self.states[starts]):
+            if escapes:
+                start, steps = self.find_path(starts[escapes.bit_length() - 1])
+                self.escape = CircuitPath(start, (*steps, CircuitStep(move.action, frozenset())))
+                return
+            found.append(successors)
+            lanes = np.flatnonzero(unpack_states(to_words([move.taken], -(-len(starts) // WORD) * WORD)))
+            origins += product([len(self._rounds)], [1], lanes.tolist())
+            self._rounds.append((starts, [move]))
+        self._keep(np.vstack(found), origins, _MAX_LISTED)
+
+    def _walk(self) -> None:
+        self._walked += 1
         count = len(self.states)
         number = len(self._rounds)
         starts = self._rarity.choose_states(_WALKS // 2)
@@ -195,18 +259,17 @@ class WalkedStates:
             walk = move.taken.bit_length() - 1
             start, steps = self._trace_back((number, length, walk))
             self.escape = CircuitPath(start, (*steps, self._read_step(move, walk)))
-        self._keep(np.vstack(found), origins)
-        self._rarity.count(self.states[count:])
+        self._keep(np.vstack(found), origins, _KEPT_PER_ROUND)
         self._idle = self._idle + 1 if len(self.states) == count else 0
 
-    def _keep(self, states: Bits, origins: Sequence[tuple[int, int, int]]) -> None:
+    def _keep(self, states: Bits, origins: Sequence[tuple[int, int, int]], most: int) -> None:
         keys = np.packbits(states, axis=1)
         width = keys.shape[1]
         data = keys.tobytes()
         new = {data[n * width : (n + 1) * width]: n for n in reversed(range(len(states)))}
         kept = [key for key in new if key not in self._seen]
-        if len(kept) > _KEPT_PER_ROUND:
-            kept = self._chance.sample(kept, _KEPT_PER_ROUND)
+        if len(kept) > most:
+            kept = self._chance.sample(kept, most)
         self._seen.update(kept)
         numbers = sorted(new[key] for key in kept)
         self.states = np.vstack([self.states, states[numbers]])
