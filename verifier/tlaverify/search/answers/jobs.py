@@ -175,18 +175,18 @@ class ProofJobs:
             attempt = self._known.attempts[check]
             if not isinstance(attempt, OpenAttempt) or attempt.proved_for or check.formula is None:
                 return
+            is_listed = self._known.get_finding(check).status is Status.TRUE_IN_ALL
             if (inference := self.search.find_run(check.formula)) and (
-                found := find_fixed_invariant(inference, check.name)
+                found := find_fixed_invariant(inference, check.name, is_listed)
             ):
                 self._known.attempts[check] = replace(attempt, outcome=found, objection="", assumptions=())
 
         budget = self._options.budget
         scheduler = Scheduler(_MODEL_SHARE * budget)
         for check in checks:
-            if (
-                check.kind is CheckKind.INVARIANT
-                and self._known.get_finding(check).status is Status.TRUE_SO_FAR
-            ):
+            finding = self._known.get_finding(check)
+            is_partial = finding.status is Status.TRUE_SO_FAR or bool(finding.coverage.constraints)
+            if check.kind is CheckKind.INVARIANT and is_partial:
                 scheduler.add(ScheduledJob(partial(run, check), shares="lemmas"))
         scheduler.run()
 
