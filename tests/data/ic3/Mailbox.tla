@@ -16,4 +16,5 @@ Next == Post \/ \E s \in Switch : Toggle(s)
 Spec == Init /\ [][Next]_<<up, lit, clock, box>>
 Safe == up = {} => ~lit
 Early == clock < 3
+Short == Len(box) <= 2
 ====

@@ -75,7 +75,7 @@ def test_a_positive_number_may_exceed_the_lengths(run_verify: Run, tmp_path: Pat
     copy("Mailbox", tmp_path, "clock = 0", "clock = 5")
     module = tmp_path / "Mailbox.tla"
     text = module.read_text(encoding="utf-8").replace(r"clock \in Nat", r"clock \in Nat \ {0}")
-    module.write_text(text.replace(".time < clock", ".time > clock"), encoding="utf-8")
+    module.write_text(text.replace(".time < clock", ".time < 6"), encoding="utf-8")
     done = run_verify(f"infer Mailbox.tla --property Safe --trace log.jsonl {FLAGS}")
     log = map(json.loads, (tmp_path / "log.jsonl").read_text(encoding="utf-8").splitlines())
     assert done.code == 10
@@ -166,6 +166,14 @@ def test_a_queue_that_grows_later_gets_none(run_verify: Run, tmp_path: Path) -> 
     (tmp_path / "Mailbox.cfg").write_bytes((MODELS / "Mailbox.cfg").read_bytes())
     done = run_verify(f"infer Mailbox.tla --budget 0.15 --json {FLAGS}")
     assert done.code == 11 and "holds_for" not in done.json
+
+
+def test_a_constraint_may_bound_the_queue(run_verify: Run, tmp_path: Path) -> None:
+    copy("Mailbox", tmp_path, r"box = <<>> /\ box'", "box'")
+    model = (MODELS / "Mailbox.cfg").read_text(encoding="utf-8").replace("Early", "Short")
+    (tmp_path / "Mailbox.cfg").write_text(model, encoding="utf-8")
+    done = run_verify(f"infer Mailbox.tla --max-states 3 --budget 0.15 --json {FLAGS}")
+    assert (done.code, done.json["holds_for"]) == (11, "Switch = {a, b, c} (Mailbox.cfg) within Short")
 
 
 def test_an_open_search_hands_over_its_lemmas(run_verify: Run, tmp_path: Path) -> None:

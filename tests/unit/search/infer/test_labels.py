@@ -28,7 +28,7 @@ def test_the_general_engine_joins_labels(run_verify: Callable[[str], Finished], 
     (tmp_path / "Lock.tla").write_text(MODULE, encoding="utf-8")
     lemmas = run_verify("infer Lock.tla --property Alone --json").json["lemmas"]
     (joined,) = (lemma for lemma in lemmas if "owner" in lemma["formula"])
-    assert joined["formula"] == r'\A i \in Proc : pc[i] \in {"free", "read", "write"} => i \in owner'
+    assert joined["formula"] == r'\A i \in Proc : pc[i] \in {"read", "write", "free"} => i \in owner'
     assert {need["against"] for need in joined["needed"]} == {"Start"}
 
 
