@@ -35,7 +35,7 @@ def test_an_atom_about_a_process_that_an_instance_lacks(tmp_path: Path) -> None:
     )
     (atom,) = [a for a in synthesis.state.grammar.table.atoms if show(a.term) == 'pc[1] = "a"']
     instances = synthesis.instances
-    sizes = (instances.largest.with_set(s, 1) for s, _ in instances.largest.sets)
+    sizes = (instances.largest.resize({s: 1}) for s, _ in instances.largest.constants)
     (single,) = [s for size in sizes if (s := instances.sample(size)) is not None]
     synthesis.state.grammar.table.join(single, [])
     assert single.columns[single.index[atom.index, ()]] == 0

@@ -96,7 +96,8 @@ def test_only_an_answer_of_the_sat_solver_shows_induction(
         monkeypatch.setattr(sat, "_MAX_CALLS", 0)  # every query exceeds its budget
     text = "---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\nIrrational == \\A a \\in 1..x : "
     text += "x * x # 2 * a * a\nInit == x = 0\nNext == x' = x + 1\nOk == Irrational\n====\n"
-    assert infer(text, "--budget", "0.02", "--max-states", "500") != 0
+    without = [] if answers else ["--without", "ic3"]  # its own solver would still answer
+    assert infer(text, "--budget", "0.02", "--max-states", "500", *without) != 0
     said = " ".join(capsys.readouterr().out.split())
     assert ("Ok is inductive in all instances" in said) == answers
     assert ("the SAT solver could not decide whether Ok is inductive" in said) != answers

@@ -18,9 +18,10 @@ from tlaverify.models.systems.unfold import all_conjuncts
 from tlaverify.search.infer.ic3.atoms import collect_atoms
 from tlaverify.search.infer.ic3.cases import split_actions
 from tlaverify.search.infer.ic3.layout import lay_out
-from tlaverify.search.infer.ic3.sizes import FixedModel, InstanceChooser, Sizes
+from tlaverify.search.infer.ic3.sizes import FixedModel, InstanceChooser
 from tlaverify.search.infer.ic3.sorts import RangeSorts
 from tlaverify.search.infer.ic3.vocabulary import PredicateVocabulary
+from tlaverify.search.infer.sizes import Sizes
 
 _MEMORY: Final = 1_000
 """The MiB for one circuit."""

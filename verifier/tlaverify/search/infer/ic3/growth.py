@@ -13,7 +13,8 @@ from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.infer.ic3.circuits import Circuits, InstanceCircuit
 from tlaverify.search.infer.ic3.clauses import GaveUp
 from tlaverify.search.infer.ic3.lengths import guess_lengths
-from tlaverify.search.infer.ic3.sizes import FixedModel, Sizes
+from tlaverify.search.infer.ic3.sizes import FixedModel
+from tlaverify.search.infer.sizes import SizeChange, SizeKind, Sizes, vary_sizes
 
 _MAX_EXTRA: Final = 6
 """The elements that a set may get beyond those asked for, if the assumptions name many distinct ones."""
@@ -54,8 +55,7 @@ class Growth:
 
     def list_small(self) -> Iterator[InstanceCircuit]:
         """One more element for each set that has only two.  These circuits cost less than a failed proof."""
-        sizes = self.current.sized.sizes
-        return self._open_all(sizes.resize({c: size + 1}) for c, size in sizes.constants if size < SIZES[-1])
+        return self._open_all(self._vary(self._list_pairs(), SizeChange.ONE_MORE))
 
     def list_larger(self, refuting: Mapping[Symbol, Value] | None) -> Iterator[InstanceCircuit]:
         """First the sizes of the table's counterexample, if it has one."""
@@ -65,9 +65,14 @@ class Growth:
         # The table's counterexample need not be the smallest.
         nearer = sizes.resize({c: size + (wanted.get(c, 0) > size) for c, size in sizes.constants})
         order = sorted(sizes.constants, key=lambda pair: (-wanted.get(pair[0], 0), pair[1]))
-        single = (sizes.resize({c: size + 1}) for c, size in order)
-        usual = sizes.resize({c: max(size, SIZES[-1]) for c, size in sizes.constants})
-        return self._open_all([nearer, *self._chooser.list_wider(sizes), *single, joined, usual])
+        changes = [SizeChange.ONE_MORE]
+        if self._chooser.has_numbers:
+            changes.append(SizeChange.MORE_NUMBERS)
+        if self._chooser.has_sequences:
+            changes.append(SizeChange.LONGER)
+        single = self._vary((constant for constant, _ in order), *changes)
+        usual = self._vary(self._list_pairs(), SizeChange.ALL_MORE)[:1]
+        return self._open_all([nearer, *single, joined, *usual])
 
     def list_smaller(self, refuting: Mapping[Symbol, Value] | None) -> Iterator[InstanceCircuit]:
         """The instance of the table's counterexample, unless it is larger in some respect."""
@@ -75,6 +80,13 @@ class Growth:
         wanted = self._chooser.measure(refuting or {})
         is_smaller = all(wanted.get(constant, size) <= size for constant, size in sizes.constants)
         return self._open_all([sizes.resize(wanted)] if is_smaller else [])
+
+    def _list_pairs(self) -> list[Symbol]:
+        """The constants that still have one of the smallest sizes."""
+        return [constant for constant, size in self.current.sized.sizes.constants if size < SIZES[-1]]
+
+    def _vary(self, constants: Iterable[Symbol], *changes: SizeChange) -> list[Sizes]:
+        return vary_sizes(self.current.sized.sizes, dict.fromkeys(constants, SizeKind.COUNT), changes)
 
     def _open_all(self, candidates: Iterable[Sizes]) -> Iterator[InstanceCircuit]:
         seen: set[Hashable] = {self.current.sized.key}

@@ -3,7 +3,7 @@
 So one circuit covers all rings, orders and relations that the assumptions allow, and none is ever listed.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 from msgspec import Struct
@@ -23,25 +23,10 @@ from tlaverify.models.systems.numerals import numerals_in
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
 from tlaverify.obligations.context import ContextFact
+from tlaverify.search.infer.sizes import Sizes
 
 _LARGEST_NUMERAL: Final = 8
 """A counter gets a latch for each value up to the numerals of the text, unless these are larger."""
-
-
-class Sizes(Struct, frozen=True):
-    """The size of an instance.
-
-    constants  the number of elements of each set, and the value of each number.
-    numbers    the largest number that a variable can have, unless the instance names a larger one.
-    length     that of the longest sequence.
-    """
-
-    constants: tuple[tuple[Symbol, int], ...]
-    numbers: int
-    length: int
-
-    def resize(self, sizes: Mapping[Symbol, int]) -> Sizes:
-        return replace(self, constants=tuple((c, sizes.get(c, size)) for c, size in self.constants))
 
 
 class FixedModel(Struct, frozen=True):
@@ -71,8 +56,8 @@ class InstanceChooser:
         self._used: Final = set(list_constants(whole, system.definitions)) - self.unknown.keys()
         self._numerals: Final = [numeral.value for numeral in numerals_in(system, [whole])]
         self.has_numbers: Final = uses_operator(whole, system.own, ("Nat", "Int"))
-        self._has_sequences: Final = uses_operator(conjunction([*types.values()]), system.own, ("Seq",))
-        first = self.choose(Sizes((), 0, 0))
+        self.has_sequences: Final = uses_operator(conjunction([*types.values()]), system.own, ("Seq",))
+        first = self.choose(Sizes(()))
         self.least: Final = Sizes(tuple(self.measure(first.constants).items()), SIZES[-1], SIZES[0])
 
     def choose(self, sizes: Sizes, model: Mapping[Symbol, Value] | None = None) -> Instance:
@@ -97,26 +82,19 @@ class InstanceChooser:
         return sizes
 
     def find_top(self, instance: Instance, sizes: Sizes, constraint: Term) -> int:
-        """The largest number in a state.  It can exceed each small number that the instance names."""
+        """The largest number in a state.  It is ``sizes.numbers``, or beyond the small ones of the instance."""
         used = self._used.union(list_constants(constraint, self._system.definitions))
         named = [value for c, value in instance.constants.items() if c in used and isinstance(value, int)]
         named += (numeral.value for numeral in numerals_in(self._system, [constraint]))
         small = [number + 1 for number in (*named, *self._numerals) if number <= _LARGEST_NUMERAL]
         return max([self.least.numbers, *small]) + sizes.numbers - self.least.numbers
 
-    def list_wider(self, sizes: Sizes) -> Iterator[Sizes]:
-        """The same constants with one more number, and with longer sequences."""
-        if self.has_numbers:
-            yield replace(sizes, numbers=sizes.numbers + 1)
-        if self._has_sequences:
-            yield replace(sizes, length=sizes.length + 1)
-
     def describe(self, instance: Instance, sizes: Sizes, top: int) -> str:
         """``Node = 3, numbers to 4``, for the progress line."""
         parts = [f"{constant.name} = {size}" for constant, size in self.measure(instance.constants).items()]
         if self.has_numbers:
             parts.append(f"numbers to {top}")
-        if self._has_sequences:
+        if self.has_sequences:
             parts.append(f"lengths to {sizes.length}")
         return ", ".join(parts) or "the only size"
 

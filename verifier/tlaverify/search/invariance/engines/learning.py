@@ -92,9 +92,13 @@ def guess_learned(goal: OpenGoal, synthesis: Synthesis, rounds: float = inf) -> 
     # If instances have many states, the tests in further ones take longer than the table's other passes.
     budget = Cost.PROOF if all(sample.complete for sample in samples) else Cost.FALLBACK
 
+    is_first = True
     while isinstance(found := (yield from _learn_in_slices(goal, synthesis, rounds)), LemmaProposal):
         if _has_lost_type(synthesis):
             return Stop.NO_CANDIDATE
+        if is_first:
+            goal.on_stage("proving it for constants of every size")
+        is_first = False
         if not by_action:  # a proof saves the tests
             yield replace(make_guess(goal, synthesis, found), budget=budget)
         if synthesis.passes_tests(found):
@@ -103,7 +107,6 @@ def guess_learned(goal: OpenGoal, synthesis: Synthesis, rounds: float = inf) -> 
         return found
     if by_action:
         found = replace(split_by_action(synthesis.oracles, found), families=families)
-    goal.on_stage("proving it for constants of every size")
     note_progress()
     return (yield replace(make_guess(goal, synthesis, found), is_stable=True))
 
