@@ -82,7 +82,7 @@ class InstanceChooser:
         return sizes
 
     def find_top(self, instance: Instance, sizes: Sizes, constraint: Term) -> int:
-        """The largest number in a state.  It is ``sizes.numbers``, or beyond the small ones of the instance."""
+        """The largest number in a state.  It can exceed each small number that the instance names."""
         used = self._used.union(list_constants(constraint, self._system.definitions))
         named = [value for c, value in instance.constants.items() if c in used and isinstance(value, int)]
         named += (numeral.value for numeral in numerals_in(self._system, [constraint]))
