@@ -62,7 +62,7 @@ def replace_in(file: str, old: str, new: str) -> None:
 @pytest.mark.parametrize(
     ("module", "name", "needed"),
     [
-        ("Relay", "TypeOK", "busy => 0 < Len(q)"),
+        ("Relay", "TypeOK", "busy => q # <<>>"),
         ("CrashReports", "TypeOK", "unread <= Cardinality("),
         ("Invoices", "PaidWithinLimit", "\\in open"),
         ("ReleaseBallot", "SingleRelease", "MajoritiesOverlap"),
