@@ -3,9 +3,9 @@
 import contextlib
 import os
 import sys
-from functools import lru_cache
 from math import inf
 from pathlib import Path
+from typing import NamedTuple
 
 lazy import psutil
 
@@ -21,27 +21,44 @@ def count_processors() -> int:
     return os.process_cpu_count() or 1
 
 
-def resident(pid: int) -> int | None:
-    """The physical memory of process ``pid`` in MiB; None if it cannot be determined."""
+class _Usage(NamedTuple):
+    """The bytes of a process, and the CPU seconds that it and its finished children have used."""
+
+    resident: int
+    mapped: int
+    seconds: float
+
+
+def _read_usage(pid: int) -> _Usage | None:
+    """None if it cannot be determined.  Importing psutil would take a fortieth of a small run.
+
+    Source: proc_pid_stat(5).
+    """
+    if sys.platform == "linux":
+        try:
+            fields = Path(f"/proc/{pid}/stat").read_bytes().rpartition(b")")[2].split()
+            seconds = sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
+            return _Usage(int(fields[21]) * os.sysconf("SC_PAGE_SIZE"), int(fields[20]), seconds)
+        except OSError, IndexError:
+            return None
     try:
-        return _process(pid).memory_info().rss >> 20
+        process = psutil.Process(pid)
+        memory = process.memory_info()
+        return _Usage(memory.rss, memory.vms, sum(process.cpu_times()[:4]))
     except psutil.Error, OSError:
         return None
 
 
+def resident(pid: int) -> int | None:
+    """The physical memory of process ``pid`` in MiB; None if it cannot be determined."""
+    usage = _read_usage(pid)
+    return None if usage is None else usage.resident >> 20
+
+
 def cpu_seconds(pid: int) -> float:
     """The CPU time of process ``pid`` and of its finished children; infinite if it cannot be determined."""
-    try:
-        times = _process(pid).cpu_times()
-    except psutil.Error, OSError:
-        return inf
-    return times.user + times.system + times.children_user + times.children_system
-
-
-@lru_cache(64)
-def _process(pid: int) -> psutil.Process:
-    """A worker asks after each obligation, and creating this object takes longer than reading the size."""
-    return psutil.Process(pid)
+    usage = _read_usage(pid)
+    return inf if usage is None else usage.seconds
 
 
 def available() -> int | None:
@@ -67,13 +84,12 @@ def limit_address_space(pid: int, mebibytes: int) -> bool:
 
     Only Linux enforces such a limit.  Elsewhere the parent must check ``resident`` regularly.
     """
-    if sys.platform != "linux":
+    if sys.platform != "linux" or (usage := _read_usage(pid)) is None:
         return False
     import resource
 
-    with contextlib.suppress(psutil.Error, OSError, ValueError):
-        mapped = psutil.Process(pid).memory_info().vms
-        limit = mapped + (mebibytes << 20)
+    with contextlib.suppress(OSError, ValueError):
+        limit = usage.mapped + (mebibytes << 20)
         hard = resource.prlimit(pid, resource.RLIMIT_AS)[1]
         if hard != resource.RLIM_INFINITY:
             limit = min(limit, hard)

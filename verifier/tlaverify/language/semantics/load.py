@@ -311,14 +311,18 @@ class _Loader:
         info = self._elaborate(replace(node, name=name), reading)  # as in tlapm, the file's name counts
         if node.name != name:
             info = replace(info, header=node.name)
-        self._known.files[path, self._roots] = self.states[path], reading, info
+        self._known.files[self._key_of(path)] = self.states[path], reading, info
         return info
+
+    def _key_of(self, path: Path) -> tuple[Path, tuple[Path, ...]]:
+        """A generated proof has the folder of its specification as a root, and should not read it again."""
+        return path, tuple(root for root in self._roots if root != path.parent)
 
     def _reuse(self, path: Path) -> ModuleInfo | None:
         """The module in the file from an earlier load, if a new load would give the same result."""
-        if (path, self._roots) not in self._known.files:
+        if (known := self._known.files.get(self._key_of(path))) is None:
             return None
-        state, before, info = self._known.files[path, self._roots]
+        state, before, info = known
         if state != (self.states.get(path) or self._files.state(path)):
             return None
         self.states[path] = state

@@ -16,6 +16,7 @@ A portfolio is a TOML file:
     after_budget = true           # only if an earlier query has used up its budget, or all passes say this
     extra = true                  # it has a total of its own; a trial leaves it out
     restarts = 2                  # repeat a query that runs out, with the next seed; each adds a total
+    series = 0.01                 # queries that need no more nominal seconds share a context of their own
     new_round = true              # a check gives the earlier passes to all obligations before this one
 """
 
@@ -52,6 +53,7 @@ class Pass(Struct, frozen=True, forbid_unknown_fields=True):
     after_budget: bool = False
     extra: bool = False
     restarts: Annotated[int, Meta(ge=0)] = 0
+    series: Annotated[float, Meta(ge=0)] = 0.0
     new_round: bool = False
 
     def __post_init__(self) -> None:

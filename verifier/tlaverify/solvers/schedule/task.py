@@ -66,7 +66,7 @@ _OUT_OF_MEMORY_SECONDS: Final = 4.0
 """An encoding that fills the memory counts like one whose text becomes too long."""
 
 _SERIES_SECONDS: Final = 0.04
-"""Nominal seconds for a query in a series.  Beside a longer one, a new context hardly counts."""
+"""Nominal seconds for a query in the series of a trial.  Beside a longer one, a new context hardly counts."""
 _SERIES_NUMBERS: Final = count(1)
 
 
@@ -322,8 +322,13 @@ class PortfolioRun(Tally):
     def _smt(self, step: Pass) -> Verdict | None:
         if self._seconds_for(step) is None:  # no query would be asked, so none is written
             return None
+        if step.series and self.plan.options.timeout is None:
+            self.series = next(_SERIES_NUMBERS)
         is_searched = step.encoding == INSTANTIATED
-        return self._ask_all(step, self._instantiate(step) if is_searched else self._queries(step))
+        verdict = self._ask_all(step, self._instantiate(step) if is_searched else self._queries(step))
+        if step.series:
+            self.series = 0
+        return verdict
 
     def _instantiate(self, step: Pass) -> tuple[Query, ...]:
         """Search for the instances of a ground proof, unless ``instances`` has those of an earlier search."""
@@ -417,13 +422,13 @@ class PortfolioRun(Tally):
 
     def _ask_in_series(self, step: Pass, query: Query, seconds: float) -> Outcome | None:
         """None if the query needs a context of its own.  A cache hit would change what the context holds."""
-        seconds = min(seconds, _SERIES_SECONDS)
+        seconds = min(seconds, step.series or _SERIES_SECONDS)
         units = self.plan.drivers[step.solver].units(seconds)
         request = replace(self.plan.make_request(step, query, units), shared=True, series=self.series)
         outcome, _ = replace(self.plan, cache=None).ask(step.solver, request)
         # Earlier queries change what this one costs, but hardly whether its triggers suffice: a new context
         # has proved none of 404 on which a used one gave up.
-        has_given_up = self.plan.options.trial and outcome.cause is Cause.INCOMPLETE
+        has_given_up = self.plan.options.trial and outcome.cause is Cause.INCOMPLETE and not step.series
         return outcome if outcome.answer is Answer.UNSAT or has_given_up else None
 
     def _queries(self, step: Pass, announce: bool = True) -> tuple[Query, ...]:

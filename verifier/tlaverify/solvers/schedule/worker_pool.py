@@ -15,6 +15,7 @@ lazy from tlaverify.solvers.schedule.result import Result
 lazy from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 lazy from tlaverify.solvers.schedule.tools import Plan, plan_of
 lazy from tlaverify.solvers.schedule.wire import Sender
+lazy from tlaverify.solvers.worker import resolve
 
 _SHARED: Final = (
     "tlaverify.solvers.schedule.task",
@@ -103,5 +104,6 @@ class WorkerPool:
         self._sender = None  # new workers will have the same numbers
 
     def _local_pool(self) -> Pool:
+        resolve(RUNNER)  # this process needs that module, too, so forked workers should inherit it
         jobs = self._options.jobs if self._options.jobs is not None else count_processors()
         return Pool(RUNNER, self.plan, jobs, self._options.memory)
