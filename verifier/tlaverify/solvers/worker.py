@@ -77,11 +77,12 @@ class Inheritance(Struct, frozen=True):
             confine(self.confinement)
 
 
-_GC_THRESHOLD: Final = 400_000
+_GC_THRESHOLD: Final = 1_000_000
 """Allocations between garbage collections.
 
 A query consists of many acyclic objects, so frequent collections would be in vain.
-Measured: Python's own schedule adds 0.2 s to the 4.5 s for the proofs of Paxos.
+Measured: Python's own schedule adds 0.2 s to the 4.5 s for the proofs of Paxos.  After those of the Bakery,
+a collection visits 400,000 objects, and only a quarter of them are garbage.
 """
 
 

@@ -10,11 +10,11 @@ import mmap
 import os
 import sys
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 from functools import cache
 from pathlib import Path
 from typing import Any, Final
+
+from tlaverify.solvers.call_thread import CallThread
 
 _SUFFIX: Final = {"win32": "dll", "cygwin": "dll", "darwin": "dylib"}.get(sys.platform, "so")
 _ARENA_BYTES: Final = 24 << 20
@@ -113,18 +113,17 @@ class Z3Library:
         self.version: Final = ".".join(str(n.value) for n in numbers[:3])
         self.resets = 0
         """The number of calls of ``forget_options``."""
-        self._thread: Final = ThreadPoolExecutor(1, "z3", _prepare_arena)
+        self._thread: Final = CallThread("z3", _prepare_arena)
         # without an error handler, Z3 ends the process at its first error
         self._ignore: Final = _Handler(lambda _context, _code: None)
 
     def run[T](self, work: Callable[[], T]) -> T:
         """Call ``work`` in the library's thread and return its result, or raise its exception."""
-        return self._thread.submit(work).result()
+        return self._thread.run(work)
 
     def later(self, work: Callable[[], object]) -> None:
-        """Run ``work`` in the library's thread without waiting. It is dropped at process exit."""
-        with suppress(RuntimeError):
-            self._thread.submit(work)
+        """Run ``work`` in the library's thread without waiting."""
+        self._thread.submit(work)
 
     def forget_options(self, memory: int) -> None:
         """Reset the global parameters that earlier queries set; memory: MiB for each context, 0 for no limit.

@@ -23,6 +23,8 @@ def odd_fields(program: Program) -> tuple[Diagnostic, ...]:
     made: Counter[str] = Counter()
     read: Counter[str] = Counter()
     main = list(_uses(program.main.node))
+    if not main:
+        return ()
     # A program may have been cut down to one module.
     modules = {info.name: info for info in (*program.main.imported, *program.modules.values())}
     for info in modules.values():

@@ -1,18 +1,19 @@
 """Iterate over the nodes of a syntax tree."""
 
 from collections.abc import Callable, Iterator
+from functools import cache
 from typing import Any, Final, get_type_hints
 
 from tlaverify.kernel.structs import list_fields, replace
 from tlaverify.language.syntax import ast
 
 _LEAVES: Final = (ast.Span, str, str | None, int, bool)
-_PARTS: Final[dict[type, tuple[str, ...]]] = {
-    kind: tuple(name for name, type_ in get_type_hints(kind).items() if type_ not in _LEAVES)
-    for kind in vars(ast).values()
-    if isinstance(kind, type) and issubclass(kind, ast.Node)
-}
-"""For each node type, the fields that may hold nodes."""
+
+
+@cache
+def _list_parts(kind: type) -> tuple[str, ...]:
+    """The fields of a node type that may hold nodes.  Reading the annotations of all types slows the start."""
+    return tuple(name for name, type_ in get_type_hints(kind).items() if type_ not in _LEAVES)
 
 
 def nodes(root: ast.Node) -> Iterator[ast.Node]:
@@ -23,18 +24,17 @@ def nodes(root: ast.Node) -> Iterator[ast.Node]:
         if type(n) is tuple:
             todo.extend(n)
             continue
-        parts = _PARTS.get(type(n))
-        if parts is None or not isinstance(n, ast.Node):  # a name or a number
+        if not isinstance(n, ast.Node):  # a name or a number
             continue
         yield n
-        for name in parts:
+        for name in _list_parts(type(n)):
             if part := getattr(n, name):
                 todo.append(part)
 
 
 def children(node: ast.Node) -> Iterator[ast.Node]:
     """The nodes directly below a node, in the order of its fields."""
-    todo: list[object] = [getattr(node, name) for name in reversed(_PARTS[type(node)])]
+    todo: list[object] = [getattr(node, name) for name in reversed(_list_parts(type(node)))]
     while todo:
         part = todo.pop()
         if type(part) is tuple:
@@ -57,7 +57,7 @@ def move_spans(part: Any, move: Callable[[ast.Span], ast.Span]) -> Any:
 def map_parts(node: ast.Node, change: Callable[[Any], Any]) -> ast.Node:
     """The node with changed values in the fields that may hold nodes; itself if they stay the same."""
     changed = {}
-    for name in _PARTS[type(node)]:
+    for name in _list_parts(type(node)):
         if (old := getattr(node, name)) and (new := change(old)) is not old:
             changed[name] = new
     return replace(node, **changed) if changed else node

@@ -57,8 +57,6 @@ _SLACK_SECONDS: Final = 30.0
 """The solver gets this long to obey its own timeout before its process is killed."""
 _MIN_BUDGET: Final = 0.05
 """A smaller rest of the portfolio's budget is not worth the start of a query."""
-_LATE_PASS_SECONDS: Final = 0.05
-"""If the failed passes took at least this many nominal seconds, a hint records the successful pass."""
 
 _CHARS_PER_SECOND: Final = 2_000_000
 """Characters of query text that count as one nominal second, for the encoder and the solver's parser."""
@@ -235,12 +233,11 @@ class PortfolioRun(Tally):
         return found.proved
 
     def _learn_pass(self, step: Pass, verdict: Verdict) -> None:
-        """Remember the pass that proved the obligation, if the passes before it took long."""
-        if not isinstance(verdict, Proved) or not self.hinting.is_late(step):
-            return
-        drivers = self.plan.drivers
-        others = (a for a in self.attempts if a.name != step.name and a.solver in drivers)
-        if self.instances or sum(cost(a, drivers[a.solver]) for a in others) >= _LATE_PASS_SECONDS:
+        """Remember the pass that proved the obligation, so that later runs skip the others.
+
+        Even one that fails at once costs an encoding and a context.
+        """
+        if isinstance(verdict, Proved) and self.hinting.is_late(step):
             self._run_isolated(step, self.instances)
 
     def _run_isolated(self, step: Pass, instances: str) -> HintedProof | None:
