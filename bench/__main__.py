@@ -17,6 +17,7 @@ SCRIPTS: Final = {
         "large_models": "explore large public models, side by side with TLC",
         "throughput": "count the states that TLC and we find in a minute of industrial models",
         "against_mypyvy": "check the invariants of mypyvy's protocols with both tools",
+        "interfaces": "time each command on the command line, in the API, MCP and the editor",
         "calibration": "compare the units of the budget with CPU time",
         "passes": "count what each pass of the portfolio proves, for docs/budgets.md",
     },

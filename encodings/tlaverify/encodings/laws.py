@@ -49,9 +49,8 @@ class LawSet(Struct, frozen=True):
 
     def is_needed(self, statements: Sequence[Term], lemmas: Lemmas) -> bool:
         """Whether the statements have one of the operators, or had it before it was expanded."""
-        return not self.operators.isdisjoint(lemmas.notation.operators) or any(
-            not self.operators.isdisjoint(_list_operators(statement)) for statement in statements
-        )
+        found = (lemmas.notation.operators, _collect_operators(tuple(statements)))
+        return not all(map(self.operators.isdisjoint, found))
 
 
 SELECTIONS: Final = LawSet("ImplicitSelections", frozenset({"SelectSeq"}), 24, generations=3, is_open=True)
@@ -204,6 +203,11 @@ def _read_laws(module: str, visible: frozenset[Symbol]) -> Mapping[Head, Sequenc
 def _list_heads(formula: Term) -> frozenset[Head]:
     with at_most(sys.maxsize, "read a fact"):  # the caller's budget must not depend on what is cached
         return frozenset(map(read_head, subterms(formula)))
+
+
+@lru_cache(1)  # one set of laws after the other asks about the same sequent
+def _collect_operators(formulas: tuple[Term, ...]) -> frozenset[str]:
+    return frozenset[str]().union(*map(_list_operators, formulas))
 
 
 @lru_cache(4096)

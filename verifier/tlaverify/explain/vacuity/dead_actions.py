@@ -37,6 +37,8 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
 
     Yields nothing unless the instance was explored completely.
     """
+    if _shows_all_at_once(system):
+        return
     try:
         instance = first = small_instances(system, 2)[0]
         idle, complete = _idle(instance, _FIRST_STATES)
@@ -74,6 +76,15 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
             "note",
             hints=("check its guard; the proofs are valid in any case",),
         )
+
+
+def _shows_all_at_once(system: TransitionSystem) -> bool:
+    """Whether all actions soon happen under the first constants.  Choosing good ones takes twice as long."""
+    try:
+        idle, _ = _idle(small_instances(system, 2, explores=False)[0], _FIRST_STATES)
+    except NotExplored, OutOfSteps, RecursionError:
+        return False
+    return not idle
 
 
 def _stutters(system: TransitionSystem, action: Action) -> bool:

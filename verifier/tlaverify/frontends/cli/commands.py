@@ -36,7 +36,7 @@ COMMANDS: Final = {
     "all": Command("check.command", "verify_all", "PATH", _PATHS),
     "check": Command("check.command", "verify_check", "SELECTOR", _ANY),
     "eval": Command("eval", "verify_eval", "EXPRESSION [MODULE.tla]", "A constant expression, in quotes."),
-    "translate": Command("translate", "command"),
+    "translate": Command("translate", "verify_translate", "PATH", "Modules, or folders with modules."),
     "check --list": Command("check.listing", "verify_list", "SELECTOR", _PROOFS),
     "explain --show": Command("explain.show", "verify_show", "SELECTOR", _STEPS),
     "explain": Command("explain.command", "verify_explain", "SELECTOR", _STEPS),

@@ -42,6 +42,7 @@ lazy from tlaverify.api.documents.try_proofs import try_document
 lazy from tlaverify.check.session.module_files import check_module_name
 lazy from tlaverify.induction.table.written.target import ProofTarget
 lazy from tlaverify.models.modelcheck.exploration import MAX_STATES
+lazy from tlaverify.solvers.schedule.worker_pool import import_for_workers
 
 _NOTICE_SECONDS: Final = 4.0
 """The time that the work gets to notice its cancelled token, before it is interrupted as by Ctrl-C.
@@ -67,6 +68,7 @@ def serve() -> None:
     confine([folder.path for folder in call.folders])
     with rarely_collected(), suppress(EOFError):
         _serve_call(call, remembered, replies)
+        import_for_workers()
         while (resident(os.getpid()) or 0) < _MAX_KEPT_MIB:
             call, remembered = pickle.load(sys.stdin.buffer)
             _serve_call(call, remembered, replies)

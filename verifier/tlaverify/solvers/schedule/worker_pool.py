@@ -2,6 +2,7 @@
 
 from functools import cached_property
 from importlib import import_module
+from pkgutil import walk_packages
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, warn_of
@@ -24,8 +25,20 @@ _SHARED: Final = (
     "tlaverify.language.semantics.load",
 )
 
+_WORKERS_PACKAGES: Final = ("tlaverify.encodings", "tlaverify.obligations")
+
 _MAX_PRESTARTED: Final = 8
 """The largest number of workers to start before the number of obligations is known."""
+
+
+def import_for_workers() -> None:
+    """Import all that an ordinary proof may need, in a process that will fork workers again and again.
+
+    Each new worker would otherwise spend as long on its imports as on ten easy obligations.
+    """
+    for name in _WORKERS_PACKAGES:
+        for module in walk_packages(import_module(name).__path__, f"{name}."):
+            import_module(module.name)
 
 
 class WorkerPool:

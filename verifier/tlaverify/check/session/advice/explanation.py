@@ -41,7 +41,9 @@ _SHORT_PASS: Final = 0.1
 
 Among 3,290 obligations of public proofs, none that a citation would have mended needed a longer pass.
 """
-_CUT_SHORT: Final = "the long passes were cut short, because a citation suffices"
+_CUT_SHORT: Final = (
+    "the long passes were cut short, because a citation suffices; a full check may succeed without it"
+)
 
 
 class Explanation(Struct, frozen=True):

@@ -1,7 +1,7 @@
 """A snapshot of a module: its text, its theorems, and their obligations."""
 
 from collections.abc import Mapping, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 
 from msgspec import Struct, field
@@ -94,7 +94,9 @@ class Snapshot(Struct, frozen=True, eq=False, dict=True):
     @cached_property
     def meanings(self) -> Meanings:
         """How the module reads its theorems and those that it imports."""
-        return Meanings() if self.program is None else meanings_of(self.program)
+        if self.program is None:
+            return Meanings()
+        return deeply(partial(meanings_of, self.program))  # one thread for the digests of all assumptions
 
     @cached_property
     def outline(self) -> tuple[StepOutline, ...]:
