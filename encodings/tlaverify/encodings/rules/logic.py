@@ -23,8 +23,8 @@ def _junction(enc: Encoder, parts: Sequence[Term], env: Env, zero: Expr) -> list
     if not parts:
         return []
     e = enc.simplify(enc.formula(parts[0], env))
-    if e == zero:
-        return [zero]
+    if e == zero or len(parts) == 1:
+        return [e]
     with enc.assuming(e if zero == FALSE else smt.not_(e)):
         return [e, *_junction(enc, parts[1:], env, zero)]
 

@@ -1,4 +1,4 @@
-"""Easy queries share a context: those of one trial, or those of all obligations."""
+"""Easy queries share a context: those of one trial, or those of one pass."""
 
 from pathlib import Path
 
@@ -64,3 +64,33 @@ def test_only_a_trial_may_give_up_in_a_series(tmp_path: Path, is_trial: bool) ->
     [result] = run_or_raise(theorem.obligations, options)
     assert not result.proved
     assert result.attempts[0].in_series == is_trial
+
+
+LOCKS = r"""---- MODULE Locks ----
+CONSTANT Node
+VARIABLES asking, holding
+Inv ==
+  /\ asking \subseteq Node /\ holding \subseteq Node
+  /\ \A a, b \in Node : a \in holding /\ b \in holding => a = b
+  /\ \A a \in Node : ~(a \in holding /\ a \in asking)
+Take(n) == n \in asking /\ asking' = asking \ {n} /\ holding' = holding \cup {n}
+IsFree == \A a \in Node : a \notin holding
+THEOREM True == Inv /\ IsFree /\ (\E n \in Node : Take(n)) => Inv' BY DEF Inv, Take, IsFree
+THEOREM False == Inv /\ (\E n \in Node : Take(n)) => Inv' BY DEF Inv, Take
+====
+"""
+
+
+@pytest.mark.parametrize("is_trial", [False, True])
+def test_the_pass_with_sorts_shares_a_context_only_within_an_obligation(
+    tmp_path: Path, is_trial: bool
+) -> None:
+    (tmp_path / "Locks.tla").write_text(LOCKS, encoding="utf-8")
+    program = load_module(tmp_path / "Locks.tla")
+    true, false = (theorem.obligations[0] for theorem in obligations_of(program.main, program))
+    options = Options(jobs=1, encodings=("sorted",), trial=is_trial)
+    first, refuted, again = run_or_raise([true, false, true], options)
+    (alone,) = run_or_raise([false], options)
+    assert first.proved and again.proved and not refuted.proved
+    assert len(first.attempts) > 1 and all(attempt.in_series for attempt in first.attempts)
+    assert (first.work, refuted.work) == (again.work, alone.work)

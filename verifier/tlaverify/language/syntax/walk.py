@@ -12,7 +12,7 @@ _LEAVES: Final = (ast.Span, str, str | None, int, bool)
 
 @cache
 def _list_parts(kind: type) -> tuple[str, ...]:
-    """The fields of a node type that may hold nodes.  Reading the annotations of all types slows the start."""
+    """The fields of a node type that may hold nodes.  Reading all annotations would slow the start."""
     return tuple(name for name, type_ in get_type_hints(kind).items() if type_ not in _LEAVES)
 
 

@@ -139,7 +139,7 @@ class PortfolioRun(Tally):
     made     the queries of each encoding; none if it has failed, and ``attempts`` then has the reason.
     hinting  the use of hints.
     pauses   whether to end before the next round of the portfolio.
-    series   the number of the context that the easy queries share; 0 if there is none.
+    series   the number of the context that the easy queries of a trial or of a pass share; 0 for none.
     """
 
     plan: Plan
