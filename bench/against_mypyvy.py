@@ -9,6 +9,7 @@ import compileall
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from statistics import geometric_mean
 
 from inputs import list_inputs
 from outcomes import VERIFY, measure
@@ -41,7 +42,9 @@ def main() -> None:
                 times.append((outcome.cost.cpu, peer.cpu))
     own = sum(seconds for seconds, _ in times)
     other = sum(seconds for _, seconds in times)
-    print(f"\nmypyvy proves {len(times)}: {own:.1f} s against {other:.1f} s, {own / (other or 1):.2f}")
+    print(f"\nmypyvy proves {len(times)}: {own:.1f} s against {other:.1f} s")
+    if times:
+        print(f"geometric mean of the ratios: {geometric_mean(ours / its for ours, its in times):.2f}")
 
 
 if __name__ == "__main__":

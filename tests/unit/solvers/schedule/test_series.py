@@ -89,8 +89,10 @@ def test_the_pass_with_sorts_shares_a_context_only_within_an_obligation(
     program = load_module(tmp_path / "Locks.tla")
     true, false = (theorem.obligations[0] for theorem in obligations_of(program.main, program))
     options = Options(jobs=1, encodings=("sorted",), trial=is_trial)
-    first, refuted, again = run_or_raise([true, false, true], options)
+    cache = SqliteCache(tmp_path / "kept")
+    first, refuted, again = run_or_raise([true, false, true], options, cache=cache)
+    cache.close()
     (alone,) = run_or_raise([false], options)
     assert first.proved and again.proved and not refuted.proved
-    assert len(first.attempts) > 1 and all(attempt.in_series for attempt in first.attempts)
+    assert len(first.attempts) > 1 and not any(attempt.cached for attempt in again.attempts)
     assert (first.work, refuted.work) == (again.work, alone.work)

@@ -28,6 +28,7 @@ class Attempt:
     cached    the outcome came from the cache.
     cause     the reason in ``note`` as an enumeration value.
     in_series  the solver had seen earlier queries of the trial, so a new context may not repeat the outcome.
+               The series of a pass does not count, because every run of that pass repeats it.
     """
 
     name: str

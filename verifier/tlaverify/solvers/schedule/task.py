@@ -404,7 +404,7 @@ class PortfolioRun(Tally):
         attempt = make_attempt(step, query, units, mark)
         if self.series and (outcome := self._ask_in_series(step, query, seconds)):
             # A message to the parent would take a tenth of the query's time.
-            self.attempts.append(replace(attempt, outcome=outcome, in_series=True))
+            self.attempts.append(replace(attempt, outcome=outcome, in_series=not step.series))
             self._count(self.attempts[-1])
             return outcome, units
         self.series = 0  # the other queries are probably as hard
