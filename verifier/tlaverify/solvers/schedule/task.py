@@ -57,8 +57,6 @@ _SLACK_SECONDS: Final = 30.0
 """The solver gets this long to obey its own timeout before its process is killed."""
 _MIN_BUDGET: Final = 0.05
 """A smaller rest of the portfolio's budget is not worth the start of a query."""
-_LATE_PASS_SECONDS: Final = 0.05
-"""If the failed passes took at least this many nominal seconds, a hint records the successful pass."""
 
 _CHARS_PER_SECOND: Final = 2_000_000
 """Characters of query text that count as one nominal second, for the encoder and the solver's parser."""
@@ -66,7 +64,7 @@ _OUT_OF_MEMORY_SECONDS: Final = 4.0
 """An encoding that fills the memory counts like one whose text becomes too long."""
 
 _SERIES_SECONDS: Final = 0.04
-"""Nominal seconds for a query in a series.  Beside a longer one, a new context hardly counts."""
+"""Nominal seconds for a query in the series of a trial.  Beside a longer one, a new context hardly counts."""
 _SERIES_NUMBERS: Final = count(1)
 
 
@@ -141,7 +139,7 @@ class PortfolioRun(Tally):
     made     the queries of each encoding; none if it has failed, and ``attempts`` then has the reason.
     hinting  the use of hints.
     pauses   whether to end before the next round of the portfolio.
-    series   the number of the context that the easy queries share; 0 if there is none.
+    series   the number of the context that the easy queries of a trial or of a pass share; 0 for none.
     """
 
     plan: Plan
@@ -235,12 +233,11 @@ class PortfolioRun(Tally):
         return found.proved
 
     def _learn_pass(self, step: Pass, verdict: Verdict) -> None:
-        """Remember the pass that proved the obligation, if the passes before it took long."""
-        if not isinstance(verdict, Proved) or not self.hinting.is_late(step):
-            return
-        drivers = self.plan.drivers
-        others = (a for a in self.attempts if a.name != step.name and a.solver in drivers)
-        if self.instances or sum(cost(a, drivers[a.solver]) for a in others) >= _LATE_PASS_SECONDS:
+        """Remember the pass that proved the obligation, so that later runs skip the others.
+
+        Even one that fails at once costs an encoding and a context.
+        """
+        if isinstance(verdict, Proved) and self.hinting.is_late(step):
             self._run_isolated(step, self.instances)
 
     def _run_isolated(self, step: Pass, instances: str) -> HintedProof | None:
@@ -322,8 +319,13 @@ class PortfolioRun(Tally):
     def _smt(self, step: Pass) -> Verdict | None:
         if self._seconds_for(step) is None:  # no query would be asked, so none is written
             return None
+        if step.series and self.plan.options.timeout is None:
+            self.series = next(_SERIES_NUMBERS)
         is_searched = step.encoding == INSTANTIATED
-        return self._ask_all(step, self._instantiate(step) if is_searched else self._queries(step))
+        verdict = self._ask_all(step, self._instantiate(step) if is_searched else self._queries(step))
+        if step.series:
+            self.series = 0
+        return verdict
 
     def _instantiate(self, step: Pass) -> tuple[Query, ...]:
         """Search for the instances of a ground proof, unless ``instances`` has those of an earlier search."""
@@ -402,7 +404,7 @@ class PortfolioRun(Tally):
         attempt = make_attempt(step, query, units, mark)
         if self.series and (outcome := self._ask_in_series(step, query, seconds)):
             # A message to the parent would take a tenth of the query's time.
-            self.attempts.append(replace(attempt, outcome=outcome, in_series=True))
+            self.attempts.append(replace(attempt, outcome=outcome, in_series=not step.series))
             self._count(self.attempts[-1])
             return outcome, units
         self.series = 0  # the other queries are probably as hard
@@ -417,13 +419,13 @@ class PortfolioRun(Tally):
 
     def _ask_in_series(self, step: Pass, query: Query, seconds: float) -> Outcome | None:
         """None if the query needs a context of its own.  A cache hit would change what the context holds."""
-        seconds = min(seconds, _SERIES_SECONDS)
+        seconds = min(seconds, step.series or _SERIES_SECONDS)
         units = self.plan.drivers[step.solver].units(seconds)
         request = replace(self.plan.make_request(step, query, units), shared=True, series=self.series)
         outcome, _ = replace(self.plan, cache=None).ask(step.solver, request)
         # Earlier queries change what this one costs, but hardly whether its triggers suffice: a new context
         # has proved none of 404 on which a used one gave up.
-        has_given_up = self.plan.options.trial and outcome.cause is Cause.INCOMPLETE
+        has_given_up = self.plan.options.trial and outcome.cause is Cause.INCOMPLETE and not step.series
         return outcome if outcome.answer is Answer.UNSAT or has_given_up else None
 
     def _queries(self, step: Pass, announce: bool = True) -> tuple[Query, ...]:
