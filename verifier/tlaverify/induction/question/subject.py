@@ -233,7 +233,7 @@ def _inherit_model(
 
 def _build_subject(question: Question, own: Program, model: TlcModel | None) -> Subject:
     wider = own if model is None else model.program
-    named = [find_check(own.main if _has(own.main, n) else wider.main, n) for n in question.properties]
+    named = [find_check(_choose_module(own.main, wider.main, n), n) for n in question.properties]
     configured = () if model is None else model.checks(model.system())
     named = [
         (check if claimed else _restore_temporal_check(check, own.main, model), claimed)
@@ -410,6 +410,13 @@ def _warn_of_other_specification(
             "note",
             hints=("--spec Spec selects this one",),
         )
+
+
+def _choose_module(own: ModuleInfo, modelled: ModuleInfo, name: str) -> ModuleInfo:
+    """Where the name is looked up.  A LOCAL definition must not hide the one that the model checks."""
+    is_hidden = name not in own.exports and isinstance(modelled.scope.lookup(name), Defined)
+    is_local = is_hidden and isinstance(own.scope.lookup(name), Defined)
+    return own if _has(own, name) and not is_local else modelled
 
 
 def _has(module: ModuleInfo, name: str) -> bool:

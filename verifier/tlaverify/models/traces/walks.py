@@ -185,9 +185,14 @@ class Walks:
         return self.instance.remembering(formula, lambda state: evaluate(state) is TRUE)
 
     def find_counterexample(self, formula: Term) -> State | None:
-        """The first reachable state in which the formula is not true."""
+        """The first reachable state in which the formula is not true.  It tests as ``check`` does briefly."""
         holds = self.test(formula)
-        return next((state for state in self.states if not holds(state)), None)
+        return next((state for state in self._list_briefly() if not holds(state)), None)
+
+    def _list_briefly(self) -> Iterator[State]:
+        """The states, until the caller has spent as much on them as the walks have."""
+        end = METER.spent + self._work
+        return takewhile(lambda _: METER.spent < end, self.states)
 
     def check(self, goal: Term, briefly: bool = False) -> None:
         """Raise Violated if a walk reaches a state that violates the goal.
@@ -195,8 +200,7 @@ class Walks:
         briefly  whether to stop when the tests have cost as much as the walks.  A goal about all pairs in a
                  long log can cost a hundred times as much.
         """
-        end = METER.spent + self._work if briefly else inf
-        if not all(map(self.test(goal), takewhile(lambda _: METER.spent < end, self.states))):
+        if not all(map(self.test(goal), self._list_briefly() if briefly else self.states)):
             # An ordinary search through the known states confirms the violation, and finds a short trace.
             known = self._known
             trace = search_instance(goal, self.instance, len(known) + 1, known.__contains__).trace

@@ -147,9 +147,8 @@ def _proof_lines(
     if found.checked.interrupted:
         yield f"interrupted: {len(left)} of {steps} obligations unfinished"
         return
-    sizes = ", ".join(f"{n} for {s.name}" for s, n in found.largest)
     if not any(isinstance(r.verdict, Refuted) for r in left):
-        upto = f" (up to {sizes})" if sizes else ""
+        upto = f" ({found.extent})" if found.extent else ""
         lemmas = " with these lemmas" if found.lemmas else ""
         said = f"{name} is inductive{lemmas} in all instances examined{upto}"
         if not found.inductive:

@@ -82,7 +82,7 @@ class InvariantSearch(Struct, dict=True):
         def search() -> ProofAttempt:
             goal = make_goal(self.context.subject.program.main, formula)
             problem, outcome = self.search(goal, true_in_model, progress, assumed)
-            return finish(lambda: self._certify(formula, replace(problem, title=name), outcome))
+            return finish(lambda: self.certify(formula, replace(problem, title=name), outcome))
 
         return run_search(search) or UnstartedAttempt()
 
@@ -95,7 +95,7 @@ class InvariantSearch(Struct, dict=True):
         searches = self.list_searches(formula)
         return describe_obstacle(searches[-1].goal) if searches else ""
 
-    def _certify(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:
+    def certify(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:
         """Turn the outcome into a ProofAttempt."""
         if isinstance(outcome, Falsified):
             violation = Violation(outcome.trace, certain=not outcome.trace.given)

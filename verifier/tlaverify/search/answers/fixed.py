@@ -24,17 +24,20 @@ from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import Value
 from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.traces.trace import Trace
 from tlaverify.search.infer.ic3.search import GuessedLemmas, Ic3Search, NoLemmas
 from tlaverify.search.infer.ic3.sizes import FixedModel
 from tlaverify.search.invariance.engines.ic3 import SLICE
-from tlaverify.search.invariance.outcome import Inconclusive
+from tlaverify.search.invariance.outcome import Falsified, Inconclusive
 from tlaverify.search.invariance.search import GoalSearch
 
 
-def find_fixed_invariant(earlier: GoalSearch, name: str, is_listed: bool = False) -> Inconclusive | None:
+def find_fixed_invariant(
+    earlier: GoalSearch, name: str, is_listed: bool = False
+) -> Inconclusive | Falsified | None:
     """The result of an open search, with lemmas that make the named invariant inductive in the model.
 
-    It runs in a job, and goes on with the lemmas and the circuits of that search.
+    It may find a violation instead.  It runs in a job, and goes on with the lemmas and the circuits of that search.
 
     is_listed  whether all states within the model's constraints were explored.  Only an answer that does not
                rest on them would be news.
@@ -43,7 +46,7 @@ def find_fixed_invariant(earlier: GoalSearch, name: str, is_listed: bool = False
     problem = goal.problem
     context = goal.context
     begun = earlier.ic3.begun
-    if begun is None or not begun.has_samples or (constants := _read_constants(problem)) is None:
+    if begun is None or not begun.has_circuit or (constants := _read_constants(problem)) is None:
         return None
     model = FixedModel(constants, ModelConstraints() if is_listed else _read_constraints(context.subject))
     search = Ic3Search(
@@ -57,14 +60,14 @@ def find_fixed_invariant(earlier: GoalSearch, name: str, is_listed: bool = False
             typing = found.typing.with_types(types)
             lemmas = [*found.lengths, *found.formulas]
             question = _ask(context, problem, name, [typing.formula, *lemmas])
-            if held_for := _confirm(context, question, bool(model.constraints.names)):
+            if held_for := _confirm(context, question, problem.goal, bool(model.constraints.names)):
                 restated = [] if typing is found.typing else [typing.formula]  # the table would not find it
                 typed = replace(problem, typing=found.typing)
                 proof = goal.proved.propose_predicates(typed, [*restated, *lemmas])
                 return Inconclusive(tuple(proof.lemmas.values()), None, proof=proof, holds_for=held_for)
             search.reject(None)
         pause(Cost.PLAIN)
-    return None
+    return Falsified(found) if isinstance(found, Trace) else None
 
 
 def _read_constants(problem: Problem) -> Mapping[Symbol, Value] | None:
@@ -101,14 +104,17 @@ def _ask(context: QuestionContext, problem: Problem, name: str, lemmas: Sequence
     return replace(context.question, properties=(name,), hints=(), lemmas=texts)
 
 
-def _confirm(context: QuestionContext, question: Question, may_constrain: bool) -> str:
+def _confirm(context: QuestionContext, question: Question, goal: Term, may_constrain: bool) -> str:
     """The constants for which the invariant is inductive with the lemmas, and any constraints; else empty."""
     options = InductiveOptions(context.roots, fixed_constants=True, fail_fast=True, status=context.status)
     with suppress(DiagnosticError):  # the question for every size has its own answer
         table = check_candidate(question, context.prover, options, context.workspace)
         if table.interrupted:
             raise KeyboardInterrupt
-        if _identify(table.subject) != _identify(context.subject):
+        is_same_goal = [check.formula for check in table.subject.checks] == [
+            goal
+        ]  # a name may have two meanings
+        if not is_same_goal or _identify(table.subject) != _identify(context.subject):
             return ""
         constants = table.scope.constants.describe() or "the module as written"
         if table.passes and not table.bounds:

@@ -31,12 +31,14 @@ from tlaverify.models.states.constants.sizes import list_fixed_sizes
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.answers.answer import OpenAttempt, ProofAttempt, RefusedAttempt, UnstartedAttempt
 from tlaverify.search.answers.findings import RunFindings
+lazy from tlaverify.induction.finite.problem import TOO_LARGE
 lazy from tlaverify.induction.question.context import QuestionContext
 lazy from tlaverify.search.answers.ask import InvariantSearch
 lazy from tlaverify.search.answers.fixed import find_fixed_invariant
 lazy from tlaverify.search.answers.narrowing import Narrowing
 lazy from tlaverify.search.answers.premises import ProofPremises
 lazy from tlaverify.search.answers.properties import PropertySearch
+lazy from tlaverify.search.invariance.outcome import Falsified
 
 _FIRST_SECONDS: Final = 1.5
 """If states are slow to compute, the proofs begin after this many nominal seconds."""
@@ -177,7 +179,13 @@ class ProofJobs:
                 return
             is_listed = self._known.get_finding(check).status is Status.TRUE_IN_ALL
             searches = self.search.list_searches(check.formula)
-            if searches and (found := find_fixed_invariant(searches[0], check.name, is_listed)):
+            found = None
+            with suppress(*TOO_LARGE):
+                found = find_fixed_invariant(searches[0], check.name, is_listed) if searches else None
+            if isinstance(found, Falsified):
+                problem = replace(searches[0].goal.asked, title=check.name)
+                self._record(check, self.search.certify(check.formula, problem, found))
+            elif found is not None:
                 self._known.attempts[check] = replace(attempt, outcome=found, objection="", assumptions=())
 
         budget = self._options.budget

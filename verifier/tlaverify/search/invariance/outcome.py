@@ -53,7 +53,7 @@ class Synthesised(Struct, frozen=True):
     lemmas       the conjunct of the invariant that states each lemma.
     reasons      why each lemma is needed.
     inductive    whether the SAT solver showed consecution in every instance in which it was asked.
-    largest      the sizes of the constants in the largest of these instances.
+    extent       how large these instances were, in words.
     bounds       the limits on its sets that the check of vacuity has proved afterwards.
     interrupted  whether Ctrl-C came after the proof was checked.
     written      the proof in the written module, which the reports then describe.
@@ -63,7 +63,7 @@ class Synthesised(Struct, frozen=True):
     lemmas: dict[Lemma, Conjunct] = field(default_factory=dict)
     reasons: tuple[Reason, ...] = ()
     inductive: bool = False
-    largest: tuple[tuple[Symbol, int], ...] = ()
+    extent: str = ""
     bounds: tuple[str, ...] = ()
     interrupted: bool = False
     written: ProofSummary | None = None

@@ -15,6 +15,7 @@ from tlaverify.search.infer.ic3.clauses import ClauseSolver
 from tlaverify.search.infer.ic3.gates import Layers, pack_states, unpack_states
 from tlaverify.search.infer.ic3.literals import GroundLiterals
 from tlaverify.search.infer.ic3.machine import CircuitMachine
+from tlaverify.search.infer.ic3.offer import select_predicates
 from tlaverify.search.infer.ic3.proposals import Proposer
 from tlaverify.search.infer.ic3.samples import SampledLatches
 from tlaverify.search.infer.ic3.states import LatchSpace
@@ -95,6 +96,12 @@ class InstanceCircuit:
     def samples(self) -> SampledLatches:
         """These need ``explore``."""
         return SampledLatches(self.literals, self.walker, self._exploration.states, self._chance)
+
+    def ground_atoms(self) -> Iterator[None]:
+        """With many numbers this takes seconds, so it has steps."""
+        for number in () if "proposer" in vars(self) else select_predicates(self.literals):
+            self.literals.list_nodes(number)
+            yield
 
     @cached_property
     def proposer(self) -> Proposer:

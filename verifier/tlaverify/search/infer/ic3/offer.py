@@ -25,7 +25,7 @@ class Offer:
 
     def __init__(self, literals: GroundLiterals) -> None:
         self._literals: Final = literals
-        numbers = _select_predicates(literals)
+        numbers = select_predicates(literals)
         self._sorts: Final = list(literals.members)
         sizes = [len(literals.members[sort]) for sort in self._sorts]
         self._first: Final = dict(zip(self._sorts, np.cumsum([0, *sizes]).tolist(), strict=False))
@@ -66,7 +66,8 @@ class Offer:
         return np.asarray(self._bases + (np.array([*places, 0])[self._arguments] * self._strides).sum(axis=0))
 
 
-def _select_predicates(literals: GroundLiterals) -> list[int]:
+def select_predicates(literals: GroundLiterals) -> list[int]:
+    """The numbers of those that are on offer."""
     predicates = literals.predicates
     chosen = []
     room = {True: _MAX_ATOMS, False: _MAX_CLAUSES}

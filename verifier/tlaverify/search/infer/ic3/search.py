@@ -54,6 +54,7 @@ class GuessedLemmas(Struct, frozen=True):
     families   for each family of sets such as quorums, conjectures about it by their preferred names.
     reasons    for a lemma and what needs it, the action that would otherwise break that.
     is_stable  whether the guess has held in all larger instances that were tried.  It is worth more effort.
+    extent     the size of the instance in which it was found, in words.
     lengths    bounds on sequences that are part of the guess.  Only a search for a model has them.
     """
 
@@ -61,6 +62,7 @@ class GuessedLemmas(Struct, frozen=True):
     premises: Mapping[Term | None, Sequence[Term]]
     families: Mapping[Term, Mapping[str, Term]]
     reasons: Mapping[tuple[Term, Term | None], str]
+    extent: str
     is_stable: bool = False
     lengths: Sequence[Term] = ()
 
@@ -109,6 +111,8 @@ class Ic3Search:
         self._writer: LemmaWriter | None = None
         self.sufficient: list[Term] = []
         """The lemmas that have made the goal inductive in the last instance."""
+        self.has_circuit = False
+        """Whether the steps of some instance have fitted into a circuit."""
         self._steps: Final = self._search()
 
     @property
@@ -117,11 +121,6 @@ class Ic3Search:
         if self._frames is None:
             return f"sampling states for {size}"
         return f"looking for lemmas for {size}: frame {self._frames.top}, {len(self._frames.levels)} so far"
-
-    @property
-    def has_samples(self) -> bool:
-        """Whether the system has turned out to have a circuit."""
-        return self._frames is not None or bool(self.sufficient)
 
     def list_likely_lemmas(self) -> list[Term]:
         """The cheapest ones of the last frame."""
@@ -247,6 +246,7 @@ class Ic3Search:
         self._frames = None
         yield from circuit.ground_actions()
         queries = self._open_queries(circuit, typing)
+        self.has_circuit = True
         yield None
         return queries
 
@@ -295,6 +295,7 @@ class Ic3Search:
                 raise Reachable(path)
             if larger is not None:
                 yield from larger.explore(TRUE)
+            yield from circuit.ground_atoms()
             self._frames = Frames(
                 supports, circuit.samples, circuit.proposer, larger.samples if larger else None
             )
@@ -343,7 +344,8 @@ class Ic3Search:
             families = guess_facts_for_lemmas(instances, [*formulas.values()])
             families |= guess_family_operator_facts(instances, typing.types)
         reasons = _find_reasons(graph, formulas, queries)
-        return GuessedLemmas(typing, premises, families, reasons, lengths=self._lengths)
+        extent = queries.machine.states.sized.description
+        return GuessedLemmas(typing, premises, families, reasons, extent, lengths=self._lengths)
 
 
 def _is_inductive(supports: Supports) -> bool:

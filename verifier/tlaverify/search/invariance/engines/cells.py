@@ -149,7 +149,7 @@ class CellsEngine(LemmaEngine):
 
 
 def _mark_inductive(result: Synthesised) -> Synthesised:
-    return replace(result, inductive=True)
+    return replace(result, inductive=True, extent="with small numbers and short sequences")
 
 
 def _find_search(goal: OpenGoal) -> CircuitSupport | None:

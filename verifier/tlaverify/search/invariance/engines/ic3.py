@@ -69,7 +69,7 @@ class Ic3Engine(LemmaEngine):
                 Reason(wrap(lemma), wrap(row) if row else None, action)
                 for (lemma, row), action in found.reasons.items()
             )
-            return replace(result, reasons=tuple(reasons), inductive=True)
+            return replace(result, reasons=tuple(reasons), inductive=True, extent=found.extent)
 
         needs = {wrap(row) if row else None: tuple(map(wrap, own)) for row, own in found.premises.items()}
         return Guess(

@@ -152,8 +152,8 @@ def make_guess(goal: OpenGoal, synthesis: Synthesis, graph: LemmaProposal) -> Gu
         result = replace(result, reasons=tuple(find_reasons(synthesis.oracles, graph, problem.goal)))
         if not result.checked.unproved:
             return result
-        largest = synthesis.instances.measure_extent(samples)
-        return replace(result, inductive=synthesis.is_inductive(graph), largest=largest)
+        sizes = ", ".join(f"{n} for {s.name}" for s, n in synthesis.instances.measure_extent(samples))
+        return replace(result, inductive=synthesis.is_inductive(graph), extent=sizes and f"up to {sizes}")
 
     instances = [sample.instance for sample in samples]
     families = graph.families or guess_facts_for_lemmas(instances, [*map(state_lemma, graph.lemmas)])
