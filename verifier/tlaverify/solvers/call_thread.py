@@ -26,8 +26,7 @@ class CallThread:
         with self._starting:
             if self._thread.ident is None:
                 self._thread.start()
-                # After Ctrl-C, a call may still be in a library that the exit would unload.
-                atexit.register(self.run, lambda: None)
+                atexit.register(self._finish)
         outcome: SimpleQueue[tuple[T] | BaseException] = SimpleQueue()
 
         def call() -> None:
@@ -44,6 +43,11 @@ class CallThread:
     def submit(self, work: Callable[[], object]) -> None:
         """Do not wait for ``work``, and ignore its exceptions.  A finaliser may call this."""
         self._calls.put(work)
+
+    def _finish(self) -> None:
+        """After Ctrl-C, a call may still be in a library that the exit would unload."""
+        if self._thread.is_alive():  # a forked process has this handler, but not the thread
+            self.run(lambda: None)
 
     def _serve(self) -> None:
         while True:

@@ -105,3 +105,31 @@ def test_nothing_is_proved_of_what_cannot_be_read(path: Path) -> None:
     snapshot = Workspace().change(path, "---- MODULE Light ----\nA == \n====\n")
     assert snapshot.program is None and not snapshot.theorems
     assert [d.code for d in snapshot.refused] == ["syntax"]
+
+
+@pytest.mark.parametrize("moved", ["LEMMA First", "VARIABLE on"])
+def test_an_indented_unit_leaves_no_stale_place(moved: str, path: Path) -> None:
+    """A cited lemma is known by its place.  With a stale one, its failure would not count."""
+    workspace = Workspace()
+    assert workspace.snapshot(path).theorems["Light!Third"].obligations
+    text = MODULE.replace(moved, f" {moved}")
+    (kept,) = workspace.change(path, text).theorems["Light!Third"].obligations
+    (fresh,) = Workspace().change(path, text).theorems["Light!Third"].obligations
+    assert kept.rests_on and kept.rests_on == fresh.rests_on
+
+
+def test_a_link_in_the_settings_may_get_a_new_target(tmp_path: Path) -> None:
+    for folder, name in (("old", "Before"), ("new", "After")):
+        (tmp_path / folder).mkdir()
+        (tmp_path / folder / "Base.tla").write_text(f"---- MODULE Base ----\n{name} == 1\n====\n", "utf-8")
+    user = tmp_path / "User.tla"
+    user.write_text("---- MODULE User ----\nEXTENDS Base\nOne == After\n====\n", "utf-8")
+    (tmp_path / "User.cfg").write_text("", "utf-8")
+    (tmp_path / "tlaverify.toml").write_text('[[models]]\nconfig = "User.cfg"\ninclude = ["now"]\n', "utf-8")
+    link = tmp_path / "now"
+    link.symlink_to("old")
+    workspace = Workspace()
+    assert workspace.snapshot(user).diagnostics
+    link.unlink()
+    link.symlink_to("new")
+    assert not workspace.snapshot(user).diagnostics

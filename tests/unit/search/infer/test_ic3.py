@@ -180,3 +180,33 @@ def test_an_open_search_hands_over_its_lemmas(run_verify: Run, tmp_path: Path) -
     copy("Stairway", tmp_path)
     done = run_verify(f"infer Stairway.tla --property Safe --budget 0.02 --json {FLAGS}")
     assert done.code == 11 and any("lit" in lemma["formula"] for lemma in done.json["lemmas"])
+
+
+@pytest.mark.parametrize("selection", ["", "--property Safe"])
+def test_a_local_definition_does_not_hide_the_models_invariant(
+    selection: str, run_verify: Run, tmp_path: Path
+) -> None:
+    """Only the LOCAL one is true."""
+    base = r"""---- MODULE Base ----
+EXTENDS Naturals
+CONSTANT P
+VARIABLES inside, locked, count
+Enter(p) == ~locked /\ locked' = TRUE /\ inside' = inside \cup {p} /\ count' = count + 1
+Leave(p) == p \in inside /\ locked' = FALSE /\ inside' = inside \ {p} /\ count' = count
+Init == inside = {} /\ locked = FALSE /\ count = 0
+Spec == Init /\ [][\E p \in P : Enter(p) \/ Leave(p)]_<<inside, locked, count>>
+Mutex == \A p, q \in inside : p = q
+LOCAL Safe == Mutex
+====
+"""
+    files = {
+        "Base.tla": base,
+        "MC.tla": "---- MODULE MC ----\nEXTENDS Base\nSafe == Mutex /\\ count < 500000\n====\n",
+        "MC.cfg": "SPECIFICATION Spec CONSTANT P = {p1, p2} INVARIANT Safe",
+    }
+    for name, text in files.items():
+        (tmp_path / name).write_text(text, encoding="utf-8")
+    done = run_verify(
+        f"infer Base.tla --config MC.cfg {selection} --max-states 50 --budget 0.15 --json {FLAGS}"
+    )
+    assert done.code == 11 and "holds_for" not in done.json, done.text

@@ -1,6 +1,6 @@
 """Test formulas in the states that random walks reach."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache
 from itertools import islice, takewhile

@@ -37,7 +37,7 @@ def find_fixed_invariant(
 ) -> Inconclusive | Falsified | None:
     """The result of an open search, with lemmas that make the named invariant inductive in the model.
 
-    It may find a violation instead.  It runs in a job, and goes on with the lemmas and the circuits of that search.
+    It runs in a job, and goes on with the lemmas and the circuits of that search.  It may find a violation.
 
     is_listed  whether all states within the model's constraints were explored.  Only an answer that does not
                rest on them would be news.
@@ -111,9 +111,8 @@ def _confirm(context: QuestionContext, question: Question, goal: Term, may_const
         table = check_candidate(question, context.prover, options, context.workspace)
         if table.interrupted:
             raise KeyboardInterrupt
-        is_same_goal = [check.formula for check in table.subject.checks] == [
-            goal
-        ]  # a name may have two meanings
+        # The question only has the name, which may mean another formula in the module that it reads.
+        is_same_goal = [check.formula for check in table.subject.checks] == [goal]
         if not is_same_goal or _identify(table.subject) != _identify(context.subject):
             return ""
         constants = table.scope.constants.describe() or "the module as written"

@@ -64,16 +64,18 @@ def _imported_modules(program: Program) -> dict[str, ModuleInfo]:
 
 
 def _unchanged(before: ModuleInfo, now: ModuleInfo) -> Iterator[str]:
-    old, new = before.node, now.node
+    old = before.node
+    new = now.node
     if (old.name, old.extends) != (new.name, new.extends):
         return
-    old_lines, new_lines = before.source.text.split("\n"), now.source.text.split("\n")
+    old_lines = before.source.text.split("\n")
+    new_lines = now.source.text.split("\n")
     named = {id(node): names for node, names in _theorems(now)}
     for was, unit in zip(old.units, new.units, strict=False):
         here = slice(unit.span.line - 1, unit.span.end_line)
         if was.span == unit.span and old_lines[here] == new_lines[here] and was == unit:
             yield from named.get(id(unit), ())
-        elif was.span.line != unit.span.line or _interface(was) != _interface(unit):
+        elif not _states_the_same(was, unit):
             return
 
 
@@ -86,6 +88,9 @@ def _theorems(module: ModuleInfo) -> Iterator[tuple[ast.Unit, tuple[str, ...]]]:
             yield unit.module.node, tuple(name for _, names in _theorems(unit.module) for name in names)
 
 
-def _interface(unit: ast.Unit) -> ast.Unit:
-    """The part of a unit that other theorems can use: for a theorem, everything except its proof."""
-    return replace(unit, proof=None) if isinstance(unit, ast.Theorem) else unit
+def _states_the_same(was: ast.Unit, unit: ast.Unit) -> bool:
+    """Whether only the proof of a theorem has changed.  Those that cite it know it by where it begins."""
+    if not isinstance(was, ast.Theorem) or not isinstance(unit, ast.Theorem):
+        return False
+    is_in_place = (was.span.line, was.span.column) == (unit.span.line, unit.span.column)
+    return is_in_place and replace(was, proof=None) == replace(unit, proof=None)

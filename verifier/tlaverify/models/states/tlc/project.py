@@ -48,6 +48,7 @@ class ProjectSettings:
     def __init__(self, file: Path, text: str, table: Any) -> None:
         self.file = file
         self._text = text
+        self._links: dict[Path, str | None] = {}
         self.defaults: list[tuple[str, ModelRecord]] = []
         self.models: dict[Path, ModelRecord] = {}
         table = self._table("tlaverify", table)
@@ -178,7 +179,16 @@ class ProjectSettings:
         path = self.file.parent / text
         if "\0" in text or not Path(os.path.realpath(path)).is_relative_to(self.file.parent):
             raise self._refuse(f"{text} leaves the project", text, "name it on the command line")
+        parts = Path(text).parts
+        for count in range(1, len(parts) + 1):
+            part = self.file.parent.joinpath(*parts[:count])
+            self._links[part] = _follow_link(part)
         return named_path(path)
+
+    @property
+    def is_current(self) -> bool:
+        """Whether its paths still lead where they did.  In a long session, a link may get a new target."""
+        return all(_follow_link(path) == target for path, target in self._links.items())
 
     def _refuse(self, message: str, word: str, *hints: str) -> DiagnosticError:
         """An error at the first occurrence of the word, because tomllib keeps no positions."""
@@ -188,9 +198,20 @@ class ProjectSettings:
         return error_at("configuration", message, place, hints=hints)
 
 
-@cache
+def _follow_link(path: Path) -> str | None:
+    return os.path.realpath(path) if path.is_symlink() else None
+
+
 def read_project(file: Path, text: str) -> ProjectSettings | None:
     """The settings in a file with this text; None if it has none for tlaverify."""
+    if (settings := _parse_project(file, text)) is None or settings.is_current:
+        return settings
+    _parse_project.cache_clear()
+    return _parse_project(file, text)
+
+
+@cache
+def _parse_project(file: Path, text: str) -> ProjectSettings | None:
     table = parse_settings(_shorten(file), text)
     return None if table is None else ProjectSettings(file, text, table)
 
