@@ -47,10 +47,10 @@ FIRST_ATTEMPTS: Final = ("no-lemmas", "table", "hints", "corner-cases", "own-pre
 SEARCHES: Final = {
     "ic3": Place(Party.GENERAL),
     "cells": Place(),
-    "mining": Place(handicap=1.0),
-    "predecessors": Place(handicap=1.0),
-    "other-constants": Place(handicap=2.0),
-    "learners": Place(handicap=3.0),
+    "other-constants": Place(handicap=1.0),
+    "mining": Place(handicap=3.0),
+    "predecessors": Place(handicap=3.0),
+    "learners": Place(handicap=5.0),
     "hard-table": Place(Party.TABLE),
 }
 """These take turns.  The handicaps put those first that settle most goals in their first second."""
