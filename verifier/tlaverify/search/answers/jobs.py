@@ -51,9 +51,9 @@ _NAMED_BUDGET: Final = 5.0
 
 With 3.5, the hardest research protocol gets its invariant, but no proof of it.
 """
-_HEAD_START: Final = 10.0
+_HEAD_START: Final = 15.0
 """The first verdicts take this much longer, because they pay for the types, the walks and the circuits."""
-_PATIENCE: Final = 12.0
+_PATIENCE: Final = 15.0
 """The searches end after this many nominal seconds without a verdict.  Few verdicts come later."""
 _LEAST_PROPERTY_SECONDS: Final = 3.0
 """A temporal property begins late, so it gets this much even then."""

@@ -75,6 +75,11 @@ class Mine:
     def _tables(self) -> ScopeTables:
         return ScopeTables(self.paths, self.evidence, self._goals)
 
+    @property
+    def is_prepared(self) -> bool:
+        """Whether the conjectures have been made.  That cannot be interrupted."""
+        return "conjectures" in vars(self)
+
     @cached_property
     def conjectures(self) -> Conjectures:
         return Conjectures(self._tables)

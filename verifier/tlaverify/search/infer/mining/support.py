@@ -8,6 +8,7 @@ Source: Dinesh, Zhu and Fletcher, "H-Houdini: scalable invariant learning" (ASPL
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from enum import Enum, auto
 from functools import lru_cache
 from itertools import islice
@@ -70,6 +71,7 @@ class SupportSearch[Oracle: RowOracle]:
         self._hopeless: dict[Supply, set[Term]] = {supply: set() for supply in Supply}
         self._supply = Supply.NOTHING
         self._is_about_numbers = True
+        self._may_prepare = True
         self._reached: list[Spliced] = []
         """Reachable states that the walks have missed."""
 
@@ -77,6 +79,15 @@ class SupportSearch[Oracle: RowOracle]:
     def premises(self) -> dict[Term, None]:
         """The candidates that have excluded a counterexample.  Those of one supply would mislead another."""
         return self._read if self._supply is Supply.PREDECESSORS else self._mined
+
+    @contextmanager
+    def preparing(self, is_allowed: bool) -> Iterator[None]:
+        """Unless it is allowed, the first need for the conjectures raises OutOfTime.  They take seconds."""
+        self._may_prepare = is_allowed
+        try:
+            yield
+        finally:
+            self._may_prepare = True
 
     def find_support(self, goals: Sequence[Term], proved: Sequence[Term], supply: Supply) -> Support | None:
         """The rows of an invariant with these goals, apart from the proved ones; None if there is none."""
@@ -164,6 +175,8 @@ class SupportSearch[Oracle: RowOracle]:
         """Groups of formulas that may exclude the counterexamples, the cheapest first."""
         mine, splicer, state = self.mine, self.mine.splicer, states[0]
         yield mine.written
+        if not (self._may_prepare or mine.is_prepared):
+            raise OutOfTime
         began, read = get_seconds_spent(), mine.conjectures.variables
         self.preparation += get_seconds_spent() - began
         own = mine.system.find_variables(target)

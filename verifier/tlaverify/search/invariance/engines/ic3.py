@@ -1,9 +1,10 @@
 """The general engine: IC3 searches in slices, and goes on where the table has a counterexample."""
 
 from collections.abc import Mapping
+from math import inf
 from typing import Final
 
-from tlaverify.induction.engine.turns import Cost, suspend_checkpoints
+from tlaverify.induction.engine.turns import BUDGET, Cost, get_seconds_spent, suspend_checkpoints
 from tlaverify.kernel.structs import replace
 from tlaverify.kernel.term import Symbol
 from tlaverify.models.evaluate.values import Value
@@ -33,9 +34,12 @@ class Ic3Engine(LemmaEngine):
         search = Ic3Search(goal.problem, self.circuits, goal.proved.whole.taken, seed)
         self.begun = search
         is_first = True
+        spent = 0.0
         while True:
+            began = get_seconds_spent()
             with suspend_checkpoints():
                 found = search.advance(goal.proved.statements, SLICE)
+            spent += get_seconds_spent() - began
             if found is NoLemmas.EXHAUSTED:
                 return
             if isinstance(found, Trace):
@@ -49,7 +53,8 @@ class Ic3Engine(LemmaEngine):
                     yield Paused(Cost.PROOF)
                 rejection = yield self._make_guess(found)
                 search.reject(_find_refuting_constants(rejection))
-            yield Paused()
+            # A search that has taken a whole budget seldom ends, so all other work goes first.
+            yield Paused(inf if spent > BUDGET * goal.budget else Cost.WRITTEN)
 
     def report(self, found: Inconclusive) -> Inconclusive:
         """Lemmas that have sufficed in an instance are better than those that only fit some samples."""

@@ -115,14 +115,17 @@ def _choose_lemmas(
 ) -> Guesses[list[Term] | None]:
     """Lemmas with which splicing finds no counterexample, or None.  Each pause has this delay."""
     goals = [goal.problem.searched]
-    for _ in range(_MAX_TURNS):
+    mine = search.mine
+    is_prepared = mine.is_prepared
+    for turn in range(_MAX_TURNS + (not is_prepared)):
         search.deadline = get_seconds_spent() - search.preparation + _TURN_SECONDS
-        with suppress(OutOfTime), suspend_checkpoints():
+        with suppress(OutOfTime), suspend_checkpoints(), search.preparing(is_prepared or turn > 0):
             support = search.find_support(goals, [*types, *goal.proved.statements], Supply.CLAUSES)
             if support is None:
                 return None
             return [row for row in search.list_rows(goals, support) if row not in (*goals, *types)]
-        yield Paused(Cost.SEARCH, delay)
+        preparation = 0.0 if mine.is_prepared else _SECONDS_PER_VARIABLE * len(mine.system.variables)
+        yield Paused(max(Cost.SEARCH, preparation), delay)
     return None
 
 
