@@ -12,7 +12,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.infer.learn.proof_graph import LemmaProposal
 from tlaverify.search.invariance.checked import check_module
-from tlaverify.search.invariance.engine import Exhausted, Guess, LemmaEngine, Party, Paused, Rejection
+from tlaverify.search.invariance.engine import EngineEnding, Guess, LemmaEngine, Party, Paused, Rejection
 from tlaverify.search.invariance.outcome import Synthesised, is_open
 from tlaverify.search.invariance.proof import GraphView, InvariantProof
 from tlaverify.search.proof_search.open_steps import prove_open_steps
@@ -20,7 +20,7 @@ from tlaverify.search.proof_search.open_steps import prove_open_steps
 _CELLS_AT_ONCE: Final = 8
 """So many proved cells count as progress.  A large table must not be cut off while its cells succeed."""
 
-type Attempt = Generator[Paused, None, Synthesised | Exhausted | None]
+type Attempt = Generator[Paused, None, Synthesised | EngineEnding | None]
 """Resumable work on a goal.  It ends with a proof, unless it gives up.  Raises Violated."""
 
 
@@ -57,7 +57,7 @@ class GoalTable:
                         return decided
                     said = search.send(decided)
             except StopIteration as end:
-                ending: Exhausted | None = end.value
+                ending: EngineEnding | None = end.value
                 return ending
 
     def _decide(self, guess: Guess) -> Generator[Paused, None, Synthesised | Rejection]:

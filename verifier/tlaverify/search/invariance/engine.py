@@ -62,7 +62,7 @@ class Party(Enum):
     GENERAL = auto()
     SPECIAL = auto()
     TABLE = auto()
-    """Its long tactics, for whatever engine."""
+    """Its long tactics, for the stable guesses of whatever engine."""
 
 
 class Paused(Struct, frozen=True):
@@ -72,14 +72,16 @@ class Paused(Struct, frozen=True):
     delay  further ones by which the model's other goals go first, because this goal may need them.  They do
            not change the order of the engines.
     party  that pays for the next part, if it is not the engine's own.
+    has_proved  whether the last part has had something proved that all goals may need, such as types.
     """
 
     cost: float = Cost.WRITTEN
     delay: float = 0.0
     party: Party | None = None
+    has_proved: bool = False
 
 
-class Exhausted(Struct, frozen=True):
+class EngineEnding(Struct, frozen=True):
     """An engine has ended with a remark, which counts only if no other engine settles the goal.
 
     refusal   why it could not search.
@@ -97,7 +99,7 @@ type Guesses[T] = Generator[Guess | Paused, Rejection, T]
 class LemmaEngine(Protocol):
     """Searches for the lemmas of one goal.  It owns its state, and knows no other engine."""
 
-    def search(self) -> Guesses[Exhausted | None]:
+    def search(self) -> Guesses[EngineEnding | None]:
         """Yield guesses, and ``Paused`` wherever other work may go first.  Raises Violated.
 
         ``rejection = yield Guess(problem, lemmas)`` goes on only if the table has not proved the goal.

@@ -23,7 +23,7 @@ from tlaverify.search.infer.mining.support import Supply
 from tlaverify.search.invariance.assumptions import AssumptionsMissing, suggest_assumptions
 from tlaverify.search.invariance.consequences import Consequences
 from tlaverify.search.invariance.decide import Attempt, GoalTable
-from tlaverify.search.invariance.engine import Exhausted, LemmaEngine, Party
+from tlaverify.search.invariance.engine import EngineEnding, LemmaEngine, Party
 from tlaverify.search.invariance.engines.cells import CellsEngine
 from tlaverify.search.invariance.engines.ic3 import Ic3Engine
 from tlaverify.search.invariance.engines.learners import LearnersEngine
@@ -38,20 +38,20 @@ from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inferen
 from tlaverify.search.invariance.proof import GraphView
 from tlaverify.search.invariance.stuck import explain_open_goal
 from tlaverify.search.invariance.together import prove_together, prove_together_patiently
-from tlaverify.search.invariance.turns import Entrant, Place, Turns
+from tlaverify.search.invariance.turns import Entrant, TurnPlace, Turns
 from tlaverify.search.invariance.types import SystemTypes
 lazy from tlaverify.search.infer.ic3.search import SharedCircuits
 
 FIRST_ATTEMPTS: Final = ("no-lemmas", "table", "hints", "corner-cases", "own-predicates")
 """These need no search.  Each ends before the next begins."""
 SEARCHES: Final = {
-    "ic3": Place(Party.GENERAL),
-    "cells": Place(),
-    "other-constants": Place(handicap=1.0),
-    "mining": Place(handicap=3.0),
-    "predecessors": Place(handicap=3.0),
-    "learners": Place(handicap=5.0),
-    "hard-table": Place(Party.TABLE),
+    "ic3": TurnPlace(Party.GENERAL),
+    "cells": TurnPlace(),
+    "other-constants": TurnPlace(handicap=1.0),
+    "mining": TurnPlace(handicap=3.0),
+    "predecessors": TurnPlace(handicap=3.0),
+    "learners": TurnPlace(handicap=5.0),
+    "hard-table": TurnPlace(handicap=15.0),
 }
 """These take turns.  The handicaps put those first that settle most goals in their first second."""
 _QUICK_ATTEMPTS: Final = ("hints", "mining")
@@ -189,7 +189,7 @@ class GoalSearch:
             found = engine.report(found)
         return found
 
-    def _give_up(self, endings: list[Exhausted]) -> Inference:
+    def _give_up(self, endings: list[EngineEnding]) -> Inference:
         """Return the best result, unless a last exploration finds a violation."""
         problem = self.goal.problem
         best = self._report()

@@ -38,7 +38,7 @@ def prove_together(goal: OpenGoal) -> Attempt:
 def prove_together_patiently(goal: OpenGoal) -> Attempt:
     if goal.problem.steps:
         return None
-    yield Paused(Cost.LONG_SEARCH)
+    yield Paused(Cost.FULL_PROOF)
     return _prove_together(goal, Cost.FULL_PROOF)
 
 

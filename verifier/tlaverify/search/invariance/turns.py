@@ -14,14 +14,14 @@ from tlaverify.induction.engine.turns import get_seconds_spent, pause
 from tlaverify.models.traces.trace import Violated
 from tlaverify.search.invariance.assumptions import AssumptionsMissing
 from tlaverify.search.invariance.decide import Attempt
-from tlaverify.search.invariance.engine import Exhausted, Party, Paused
+from tlaverify.search.invariance.engine import EngineEnding, Party, Paused
 from tlaverify.search.invariance.outcome import Synthesised
 
 _HEAD_START: Final = 2.0
 """The nominal seconds by which the general engine is ahead.  They suffice for most small protocols."""
 
 
-class Place(NamedTuple):
+class TurnPlace(NamedTuple):
     """Where an attempt stands.  ``handicap``: the nominal seconds by which the rest of its party is ahead."""
 
     party: Party = Party.SPECIAL
@@ -33,7 +33,7 @@ class Entrant(NamedTuple):
 
     name: str
     attempt: Attempt
-    place: Place = Place()
+    place: TurnPlace = TurnPlace()
 
 
 class _Account:
@@ -70,12 +70,17 @@ class _RunningAttempt:
         self._seconds = 0.0
         self._result = "failed"
         self.announced = Paused(0.0)
-        self.ending: Synthesised | Exhausted | None = None
+        self.ending: Synthesised | EngineEnding | None = None
 
     @property
     def party(self) -> Party:
         """The one that pays for the next part."""
         return self.announced.party or self._entrant.place.party
+
+    @property
+    def has_proved(self) -> bool:
+        """Whether its last part has ended with a proof."""
+        return self.announced.has_proved if self.ending is None else isinstance(self.ending, Synthesised)
 
     def advance(self) -> float:
         """Go on until the attempt pauses or ends.  Returns the nominal seconds that this took."""
@@ -83,7 +88,7 @@ class _RunningAttempt:
         try:
             self.announced = next(self._entrant.attempt)
         except StopIteration as end:
-            self.ending = end.value or Exhausted()
+            self.ending = end.value or EngineEnding()
             if isinstance(self.ending, Synthesised):
                 self._result = "proved"
         except Violated, AssumptionsMissing:
@@ -112,7 +117,7 @@ class Turns:
 
     def take(
         self, goal: str, entrants: Iterable[Entrant], before_turn: Callable[[], Synthesised | None]
-    ) -> Synthesised | list[Exhausted]:
+    ) -> Synthesised | list[EngineEnding]:
         """Run the attempts until one proves the goal, or all have ended.
 
         before_turn  may settle the goal with what other goals have found meanwhile.
@@ -132,7 +137,7 @@ class Turns:
                 party = chosen.party
                 seconds = chosen.advance()
                 for account in (self._parties[party], self._attempts[chosen.name]):
-                    account.charge(seconds, isinstance(chosen.ending, Synthesised))
+                    account.charge(seconds, chosen.has_proved)
                 if isinstance(chosen.ending, Synthesised):
                     return chosen.ending
                 if chosen.ending is not None:

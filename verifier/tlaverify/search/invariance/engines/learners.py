@@ -19,7 +19,7 @@ from tlaverify.search.infer.learn.proof_graph import LemmaProposal, has_cti
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
 from tlaverify.search.invariance.assumptions import require_assumptions
-from tlaverify.search.invariance.engine import Exhausted, Guesses, LemmaEngine, Paused, Rejection
+from tlaverify.search.invariance.engine import EngineEnding, Guesses, LemmaEngine, Paused, Rejection
 from tlaverify.search.invariance.engines.few_types import guess_with_own_types
 from tlaverify.search.invariance.engines.learning import SharedSpaces, guess_learned, make_guess
 from tlaverify.search.invariance.goal import OpenGoal
@@ -50,7 +50,7 @@ class LearnersEngine(LemmaEngine):
         self._has_result = False
         self._refusal: DiagnosticError | None = None
 
-    def search(self) -> Guesses[Exhausted]:
+    def search(self) -> Guesses[EngineEnding]:
         """Also raises AssumptionsMissing."""
         yield Paused()
         problem = yield from self._prepare_types()
@@ -62,8 +62,8 @@ class LearnersEngine(LemmaEngine):
         for name in _LAST_STRATEGIES:
             yield from self._run_strategy(name, inf)
         if not self._has_result:
-            return Exhausted(refusal=self._refusal)
-        return Exhausted(doubtful=self._latest.instances.doubtful if self._latest else None)
+            return EngineEnding(refusal=self._refusal)
+        return EngineEnding(doubtful=self._latest.instances.doubtful if self._latest else None)
 
     def report(self, found: Inconclusive) -> Inconclusive:
         """The lemmas so far, under the names that a proof would give them, and the last counterexample."""

@@ -92,7 +92,11 @@ def _guess_mined(goal: OpenGoal) -> Guesses[None]:
     else:
         read = sources if goal.is_large else set(mine.system.variables)
         shared = goal.types.find_shapes(goal.problem, mine, read)
-        revision = _Revision(goal, mine, goal.types.prove(goal.problem, shared), shared, delay)
+        is_new = shared.proved is None
+        typing = goal.types.prove(goal.problem, shared)
+        if is_new:
+            yield Paused(Cost.SEARCH, delay, has_proved=True)
+        revision = _Revision(goal, mine, typing, shared, delay)
     yield from revision.guess_until_proved()
     if not is_urgent:
         yield from _guess_without_all_types(goal, mine)
