@@ -91,7 +91,13 @@ class SystemSearches:
         Raises DiagnosticError if no instance can be searched, or if the assumptions are contradictory.
         """
         goal = OpenGoal(
-            problem, self._context, self._proved, self._types, self._evidence, on_stage, self._budget
+            problem,
+            self._context,
+            proved=self._proved,
+            types=self._types,
+            evidence=self._evidence,
+            on_stage=on_stage,
+            budget=self._budget,
         )
         require_consistent(problem, self._context.trials.prover)
         search = GoalSearch(goal, self)
