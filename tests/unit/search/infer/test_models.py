@@ -157,7 +157,8 @@ def test_an_assumption_about_a_number_leads_to_the_proof(
 ) -> None:
     found = asked(capsys, "Receipts.tla", "--property", "PaidOnce", "--assume", "Most \\in Nat")
     assert found["result"] == "proved"
-    assert "in paid => state[o]" in found["lemmas"][0]["formula"]
+    lemma = r'state[o] \in {"open", "sent"} => [order |-> o, try |-> i] \notin paid'
+    assert lemma in found["lemmas"][0]["formula"]
 
 
 @pytest.mark.slow
