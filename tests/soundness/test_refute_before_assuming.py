@@ -49,7 +49,9 @@ def edit(file: str, old: str, new: str) -> None:
 def test_infer_refutes_with_constants_that_the_assumes_allow(
     module: str, constants: str, offer: str, verify: Verify
 ) -> None:
-    code, output = verify(f"infer {module}.tla")
+    # For Ballot, a failing guess of IC3 takes the few seconds that the proof with the ASSUME gets by default.
+    budget = 5 if module == "Ballot" else 1
+    code, output = verify(f"infer {module}.tla --budget {budget}")
     assert code == 10
     assert constants in output and f"it is proved with ASSUME {offer}" in output
 
