@@ -37,20 +37,19 @@ def edit(file: str, old: str, new: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("module", "constants", "offer"),
+    ("module", "constants", "offer", "budget"),
     [
-        ("Retry", "Retries = 0", "0 < Retries"),
-        ("Drift", "Delta = -1", r"Delta \in Nat"),
-        ("Ballot", "Node = {a, b}", INTERSECTION),
-        ("Slots", "Live = b Backup = b", "Live # Backup"),
-        ("Owner", "Pid = {0, ", r"0 \notin Pid"),
+        ("Retry", "Retries = 0", "0 < Retries", 1),
+        ("Drift", "Delta = -1", r"Delta \in Nat", 1),
+        # A failing guess of IC3 takes the few seconds that the proof with the ASSUME gets by default.
+        ("Ballot", "Node = {a, b}", INTERSECTION, 5),
+        ("Slots", "Live = b Backup = b", "Live # Backup", 1),
+        ("Owner", "Pid = {0, ", r"0 \notin Pid", 1),
     ],
 )
 def test_infer_refutes_with_constants_that_the_assumes_allow(
-    module: str, constants: str, offer: str, verify: Verify
+    module: str, constants: str, offer: str, budget: int, verify: Verify
 ) -> None:
-    # For Ballot, a failing guess of IC3 takes the few seconds that the proof with the ASSUME gets by default.
-    budget = 5 if module == "Ballot" else 1
     code, output = verify(f"infer {module}.tla --budget {budget}")
     assert code == 10
     assert constants in output and f"it is proved with ASSUME {offer}" in output
